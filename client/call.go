@@ -201,16 +201,16 @@ func readAnswer(resp *http.Response, into any, alive func()) error {
 	}
 	body, err := io.ReadAll(io.LimitReader(resp.Body, answerBytesMax+1))
 	if err != nil {
-		return fmt.Errorf("read the answer: %w", err)
+		return fmt.Errorf("read the response: %w", err)
 	}
 	if len(body) > answerBytesMax {
-		return fmt.Errorf("the answer has more than %d bytes", answerBytesMax)
+		return fmt.Errorf("the response exceeds %d bytes", answerBytesMax)
 	}
 	if into == nil {
 		return nil
 	}
 	if err := json.Unmarshal(body, into); err != nil {
-		return fmt.Errorf("the answer is not what was expected: %w", err)
+		return fmt.Errorf("unexpected response: %w", err)
 	}
 	return nil
 }
@@ -232,9 +232,9 @@ func failure(q *call, resp *http.Response) *Error {
 	case code < 500 && code != http.StatusTooManyRequests && code != http.StatusRequestTimeout:
 		e.Answer = refusedBetween(code, body)
 	case q.changes:
-		e.Answer = wire.NewError(wire.KeyOutcomeUnknown, "the answer is not Scrip's")
+		e.Answer = wire.NewError(wire.KeyOutcomeUnknown, "the response is not from a Scrip server")
 	default:
-		e.Answer = wire.NewError(wire.KeyUnavailable, "the answer is not Scrip's")
+		e.Answer = wire.NewError(wire.KeyUnavailable, "the response is not from a Scrip server")
 	}
 	return e
 }

@@ -116,7 +116,7 @@ func (c *Client) AddVoucher(ctx context.Context, campaign, code string, req *wir
 // it. A nil req takes everything from the campaign. Options: Key.
 func (c *Client) Generate(ctx context.Context, campaign string, count int64, req *wire.GenerateRequest, opts ...Option) (*wire.Accepted, error) {
 	if count < 2 {
-		return nil, fmt.Errorf("client: generate %d codes: a job makes two or more, AddVoucher draws one", count)
+		return nil, fmt.Errorf("client: generate %d codes: the minimum is two; use AddVoucher for a single code", count)
 	}
 	if req == nil {
 		req = new(wire.GenerateRequest)

@@ -51,7 +51,7 @@ func New(cfg Config) (*Client, error) {
 		bases = append(bases, base)
 	}
 	if (cfg.AppID == "") != (cfg.AppToken == "") {
-		return nil, errors.New("client: an app id and an app token come together")
+		return nil, errors.New("client: app ID and app token must be set together")
 	}
 	retry := cfg.Retry.withDefaults()
 	c := &Client{

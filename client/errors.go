@@ -42,7 +42,7 @@ func (e *Error) Error() string {
 		b.WriteString(e.cause.Error())
 	}
 	if e.Unsettled && e.Answer.Outcome != wire.Unknown {
-		b.WriteString(" (an earlier attempt got no answer)")
+		b.WriteString(" (an earlier attempt got no response)")
 	}
 	if e.Attempts > 1 {
 		b.WriteString(" [attempts: " + strconv.Itoa(e.Attempts) + "]")
@@ -155,7 +155,7 @@ func silence(q *call, err error) *Error {
 		return unanswered(q, err)
 	}
 	why := unmet(err)
-	return &Error{Answer: wire.NewError(wire.KeyUnavailable, cmp.Or(why, "no answer from the server")), cause: err, final: why != ""}
+	return &Error{Answer: wire.NewError(wire.KeyUnavailable, cmp.Or(why, "no response from the server")), cause: err, final: why != ""}
 }
 
 // unanswered is the error of an attempt that may have reached the server.
@@ -164,7 +164,7 @@ func unanswered(q *call, err error) *Error {
 	if q.changes {
 		key = wire.KeyOutcomeUnknown
 	}
-	return &Error{Answer: wire.NewError(key, "no answer from the server"), cause: err}
+	return &Error{Answer: wire.NewError(key, "no response from the server"), cause: err}
 }
 
 // notSent is the error of a call that ended before anything was sent.

@@ -118,7 +118,7 @@ func (c *Client) stream(ctx context.Context, query EventQuery, cursor *string, d
 		}
 		var e wire.Event
 		if err := json.Unmarshal(data, &e); err != nil {
-			return fmt.Errorf("client: an event that cannot be read: %w", err)
+			return fmt.Errorf("client: decode event: %w", err)
 		}
 		if err := deliver(e); err != nil {
 			return &deliverError{err}

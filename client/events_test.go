@@ -112,7 +112,7 @@ func TestFollowGivesUp(t *testing.T) {
 	f(refusing(wire.KeyInvalidQueryParams, 0), says(wire.KeyInvalidQueryParams))
 	f(answering(200, "data: "+strings.Repeat("x", eventLineBytesMax)+"\n\n"), says("more than"))
 	f(answering(200, strings.Repeat("data: "+strings.Repeat("x", eventLineBytesMax/2)+"\n", 3)+"\n"), says("more than"))
-	f(answering(200, "data: {not json\n\n"), says("cannot be read"))
+	f(answering(200, "data: {not json\n\n"), says("decode event"))
 }
 
 // Without this a connection that died without a word is waited on for ever.

@@ -25,7 +25,7 @@ func (c *Client) RedeemCode(ctx context.Context, code, customer string, order *w
 		return nil, err
 	}
 	if len(answer.Redemptions) != 1 {
-		return nil, &Error{Answer: wire.NewError(wire.KeyOutcomeUnknown, "the answer has no redemption"), Attempts: 1}
+		return nil, &Error{Answer: wire.NewError(wire.KeyOutcomeUnknown, "the response contains no redemption"), Attempts: 1}
 	}
 	return &answer.Redemptions[0], nil
 }

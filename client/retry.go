@@ -56,7 +56,7 @@ func (c *Client) do(ctx context.Context, q *call, into any) error {
 		return err
 	}
 	if strings.HasSuffix(q.path, "/") || strings.Contains(q.path, "//") { // a server may answer with the list
-		return &Error{Answer: wire.NewError(wire.KeyNotFound, "The code, the id or the name is empty")}
+		return &Error{Answer: wire.NewError(wire.KeyNotFound, "The code, ID or name is empty")}
 	}
 	if !q.transfer {
 		var cancel context.CancelFunc

@@ -222,7 +222,7 @@ func TestDeleteWhoseAnswerWasLost(t *testing.T) {
 // to ask again with.
 func TestErrorTellsItsStory(t *testing.T) {
 	e := &Error{Answer: wire.NewError(wire.KeyQuantityExceeded, "2 of 2 used"), Attempts: 3, Unsettled: true, cause: io.ErrUnexpectedEOF}
-	for _, part := range []string{"quantity_exceeded", "2 of 2 used", "unexpected EOF", "an earlier attempt got no answer", "[attempts: 3]"} {
+	for _, part := range []string{"quantity_exceeded", "2 of 2 used", "unexpected EOF", "an earlier attempt got no response", "[attempts: 3]"} {
 		if !strings.Contains(e.Error(), part) {
 			t.Errorf("%q does not say %q", e.Error(), part)
 		}

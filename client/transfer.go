@@ -13,7 +13,7 @@ import (
 )
 
 // errStalled ends a transfer in which nothing moved.
-var errStalled = errors.New("nothing moved for too long")
+var errStalled = errors.New("the transfer stalled")
 
 // watch ends the context when alive has not been called for stallAfter. A call
 // that is no transfer has a deadline instead, and alive does nothing.

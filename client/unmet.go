@@ -30,9 +30,9 @@ func unmet(err error) string {
 	var untrusted *tls.CertificateVerificationError
 	switch {
 	case errors.Is(err, http.ErrSchemeMismatch):
-		return "the server speaks http: write http:// for https://"
+		return "the server uses HTTP: replace https:// with http://"
 	case errors.As(err, &untrusted):
-		return "the certificate of the server is not trusted here; if it is your own, name the file of its authority in SSL_CERT_FILE"
+		return "the server's certificate is not trusted; for a private CA, set SSL_CERT_FILE to its certificate file"
 	}
 	return ""
 }
@@ -41,11 +41,11 @@ func unmet(err error) string {
 func foreign(status int, body []byte) string {
 	switch {
 	case status == http.StatusRequestEntityTooLarge:
-		return "a proxy before the server takes no body of this size: raise its limit, which is client_max_body_size for nginx"
+		return "a proxy rejected the request body as too large: raise its limit (client_max_body_size in nginx)"
 	case status == http.StatusBadRequest && bytes.Contains(body, []byte("HTTPS")):
-		return "the server speaks https: write https:// for http://"
+		return "the server uses HTTPS: replace http:// with https://"
 	}
-	return "the answer is not Scrip's; is the address right?"
+	return "the response is not from a Scrip server; check the address"
 }
 
 // refusedBetween is the answer of something else than Scrip that has done nothing.

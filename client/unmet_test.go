@@ -35,9 +35,9 @@ func TestServersThatAreNotUnderstood(t *testing.T) {
 			t.Errorf("%s: %v", address, err)
 		}
 	}
-	f(strings.Replace(plain.URL, "http:", "https:", 1), "the server speaks http: write http://", true)
+	f(strings.Replace(plain.URL, "http:", "https:", 1), "the server uses HTTP: replace https:// with http://", true)
 	f(secured.URL, "SSL_CERT_FILE", true)
-	f(strings.Replace(secured.URL, "https:", "http:", 1), "the server speaks https: write https://", false)
+	f(strings.Replace(secured.URL, "https:", "http:", 1), "the server uses HTTPS: replace http:// with https://", false)
 	if _, err := New(Config{URL: "127.0.0.1:8080"}); err == nil || !strings.Contains(err.Error(), "is not of the form http://host:port") {
 		t.Error(err)
 	}

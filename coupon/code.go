@@ -185,9 +185,9 @@ func (e *CodeError) Error() string {
 	case CodeUnassigned:
 		return "the code contains a character that is not assigned in Unicode " + UnicodeVersion
 	case CodeReserved:
-		return "the code is a word that the API uses for an action"
+		return "the code is a word reserved by the API"
 	case CodeRulesUnknown:
-		return "the project's code rules are of a version that this program does not know"
+		return "the project's code rules require a newer version of Scrip"
 	}
 	return "the code is invalid"
 }

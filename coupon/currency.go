@@ -22,7 +22,7 @@ const NoCurrency Currency = 0
 const Points Currency = 1000
 
 // ErrCurrency means that a text is no currency code of ISO 4217.
-var ErrCurrency = errors.New("not a currency code of ISO 4217")
+var ErrCurrency = errors.New("not an ISO 4217 currency code")
 
 // currencyRow is one currency of the table, which is in order of its code.
 type currencyRow struct {

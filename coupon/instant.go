@@ -17,10 +17,10 @@ const (
 
 // Errors of ParseInstant, each with what to write instead.
 var (
-	ErrInstantSyntax   = errors.New("not a time: write RFC 3339 as in 2026-01-02T03:04:05.678Z")
-	ErrInstantDateOnly = errors.New("a date is not an instant: write also the time and the offset, as in 2026-01-02T23:59:59.999+01:00")
-	ErrInstantNoOffset = errors.New("a time without its offset is not an instant: end it with Z or with an offset such as +01:00")
-	ErrInstantRange    = errors.New("not a time that exists between the years 0001 and 9999")
+	ErrInstantSyntax   = errors.New("invalid timestamp: use RFC 3339, such as 2026-01-02T03:04:05.678Z")
+	ErrInstantDateOnly = errors.New("the timestamp has only a date: add the time and offset, such as 2026-01-02T23:59:59.999+01:00")
+	ErrInstantNoOffset = errors.New("the timestamp has no offset: append Z or an offset such as +01:00")
+	ErrInstantRange    = errors.New("not a valid time between the years 0001 and 9999")
 )
 
 const (

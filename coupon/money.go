@@ -88,7 +88,7 @@ func ParsePercent(text []byte) (Percent, error) {
 func (p Percent) Of(amount int64) int64 {
 	part, ok := MulDivHalfUp(amount, int64(p), int64(PercentMax))
 	if !ok {
-		panic("coupon: percentage of what is no amount")
+		panic("coupon: percentage of an invalid amount")
 	}
 	return part
 }

@@ -8,7 +8,7 @@ import (
 // Errors of ParseDecimal and ParseInt. All mean: the request is invalid.
 var (
 	ErrNumberSyntax  = errors.New("not a JSON number")
-	ErrNumberInexact = errors.New("not a whole number of the smallest unit")
+	ErrNumberInexact = errors.New("not an integer in minor units")
 	ErrNumberRange   = errors.New("number out of range")
 )
 

@@ -14,37 +14,37 @@ const (
 	OK Outcome = 0
 
 	NotFound            Outcome = 1  // no such code
-	VoucherDisabled     Outcome = 2  // the code, its campaign or both are switched off
-	VoucherNotActive    Outcome = 3  // before the start
-	VoucherExpired      Outcome = 4  // at or after the end
-	VoucherNotActiveNow Outcome = 5  // outside of the hours in which it is active
-	MissingCustomer     Outcome = 6  // it is for its holder, or limited per customer, and nobody is named
-	NotTheHolder        Outcome = 7  // it is for somebody else
+	VoucherDisabled     Outcome = 2  // the code, its campaign or both are disabled
+	VoucherNotActive    Outcome = 3  // before the start date
+	VoucherExpired      Outcome = 4  // at or after the expiration date
+	VoucherNotActiveNow Outcome = 5  // outside the scheduled days or hours
+	MissingCustomer     Outcome = 6  // the code has an owner or a per-customer limit, but no customer is identified
+	NotTheHolder        Outcome = 7  // the customer is not eligible
 	MissingOrder        Outcome = 8  // the discount needs an order
 	MissingAmount       Outcome = 9  // the order has no amount
 	CurrencyMismatch    Outcome = 10 // the order is in another currency
-	OrderRules          Outcome = 11 // the order lacks what the discount is for
+	OrderRules          Outcome = 11 // the order is not eligible
 	CustomerRules       Outcome = 12 // a rule about the customer
-	RedemptionRules     Outcome = 13 // a rule about the redemption, or an identifier or the points that it needs are missing
-	QuantityExceeded    Outcome = 14 // a limit of uses is reached
-	GiftAmountExceeded  Outcome = 15 // less is on the card than was asked for, or nothing
-	LockedBySession     Outcome = 16 // only what others have reserved stands in the way
+	RedemptionRules     Outcome = 13 // a redemption rule fails, or a required identifier or point amount is missing
+	QuantityExceeded    Outcome = 14 // a usage limit is reached
+	GiftAmountExceeded  Outcome = 15 // the card is empty or its balance is too low
+	LockedBySession     Outcome = 16 // the remaining uses are reserved
 	AlreadyRolledBack   Outcome = 17 // nothing of the redemption is left to give back
 	DuplicateFound      Outcome = 18 // the code, campaign or alias exists
-	KeyConflict         Outcome = 19 // the idempotency key was used for another request; the same request gets its first answer, whatever is below
+	KeyConflict         Outcome = 19 // the idempotency key was used for a different request; an identical retry always returns the original response
 	InvalidAmount       Outcome = 20 // a balance change that would go below zero or overflow
 	InvalidRollback     Outcome = 21 // a rollback above what is left, or outside the window
-	ResourceNotFound    Outcome = 22 // something that the request or the code refers to is gone
+	ResourceNotFound    Outcome = 22 // a referenced resource does not exist
 	CodeBlocked         Outcome = 23 // a deleted code whose receipts are still remembered
 	CapacityExceeded    Outcome = 24 // the memory for records is full
-	BudgetExceeded      Outcome = 25 // less is left of a budget than this would take
-	PointsExceeded      Outcome = 26 // fewer points are on the card than were asked for
+	BudgetExceeded      Outcome = 25 // the remaining budget is too low
+	PointsExceeded      Outcome = 26 // the card has too few points
 	LastKey             Outcome = 27 // without the key nobody would have the rights that it has
-	ReferrerRedeems     Outcome = 28 // a referral code is for everybody but the customer who has it
-	NoEffect            Outcome = 29 // it takes nothing off the order, and is not to be used up for that
-	PINRequired         Outcome = 30 // the card has a PIN, and the request has none
-	PINWait             Outcome = 31 // after wrong PINs the card takes none for a while
-	WrongPIN            Outcome = 32 // it is not the PIN of the card
+	ReferrerRedeems     Outcome = 28 // customers cannot redeem their own referral code
+	NoEffect            Outcome = 29 // the code would not reduce the order total
+	PINRequired         Outcome = 30 // the PIN is missing
+	PINWait             Outcome = 31 // the card is locked after incorrect PINs
+	WrongPIN            Outcome = 32 // the PIN is incorrect
 
 	// The answers below never leave the engine: it acts on them and asks again.
 
@@ -84,13 +84,13 @@ type outcomeRow struct {
 var refusals = [...]outcomeRow{
 	{KeyConflict, "idempotency_key_conflict", "idempotency_key_conflict", 409, "The idempotency key was used for another request."},
 	{NotFound, "not_found", "not_found", 404, "There is no such resource."},
-	{DuplicateFound, "duplicate_found", "duplicate_found", 409, "A resource with this name or code exists."},
+	{DuplicateFound, "duplicate_found", "duplicate_found", 409, "A resource with this name or code already exists."},
 	{CodeBlocked, "code_blocked", "code_blocked", 409, "The code was deleted and cannot be used again yet."},
-	{ResourceNotFound, "resource_not_found", "resource_not_found", 404, "Something that the request refers to does not exist."},
-	{LastKey, "last_admin_key", "last_admin_key", 409, "Without this key nobody could administer the project."},
-	{PINRequired, "pin_required", "pin_required", 400, "The card needs its PIN."},
-	{PINWait, "pin_attempts_exceeded", "pin_attempts_exceeded", 400, "The PIN was wrong too often. The card takes none for a while."},
-	{WrongPIN, "wrong_pin", "wrong_pin", 400, "The PIN is wrong."},
+	{ResourceNotFound, "resource_not_found", "resource_not_found", 404, "A referenced resource does not exist."},
+	{LastKey, "last_admin_key", "last_admin_key", 409, "The project's last admin key cannot be revoked."},
+	{PINRequired, "pin_required", "pin_required", 400, "The card requires a PIN."},
+	{PINWait, "pin_attempts_exceeded", "pin_attempts_exceeded", 400, "The card is temporarily locked after too many incorrect PINs."},
+	{WrongPIN, "wrong_pin", "wrong_pin", 400, "The PIN is incorrect."},
 	{VoucherDisabled, "voucher_disabled", "voucher_disabled", 400, "The voucher or its campaign is disabled."},
 	{VoucherNotActive, "voucher_not_active", "voucher_not_active", 400, "The voucher is not active yet."},
 	{VoucherExpired, "voucher_expired", "voucher_expired", 400, "The voucher has expired."},
@@ -98,29 +98,29 @@ var refusals = [...]outcomeRow{
 	{MissingCustomer, "missing_customer", "missing_customer", 400, "The voucher can only be redeemed by a known customer."},
 	{NotTheHolder, "not_the_holder", "customer_rules_violated", 400, "The customer may not redeem this voucher."},
 	{ReferrerRedeems, "referrer_not_permitted_to_redeem", "referrer_not_permitted_to_redeem", 400, "Referrers may not redeem their own code."},
-	{MissingOrder, "missing_order", "missing_order", 400, "The voucher needs an order."},
+	{MissingOrder, "missing_order", "missing_order", 400, "The voucher requires an order."},
 	{MissingAmount, "missing_amount", "missing_amount", 400, "The order has no amount."},
 	{CurrencyMismatch, "currency_mismatch", "currency_mismatch", 400, "The order is in another currency."},
 	{OrderRules, "order_rules_violated", "order_rules_violated", 400, "The order does not meet the voucher's rules."},
 	{CustomerRules, "customer_rules_violated", "customer_rules_violated", 400, "The customer may not redeem this voucher."},
 	{RedemptionRules, "redemption_rules_violated", "redemption_rules_violated", 400, "The redemption does not meet the voucher's rules."},
-	{QuantityExceeded, "quantity_exceeded", "quantity_exceeded", 400, "A limit of the voucher or its campaign is reached."},
-	{BudgetExceeded, "budget_exceeded", "budget_exceeded", 400, "What is left of the budget is less than the discount."},
+	{QuantityExceeded, "quantity_exceeded", "quantity_exceeded", 400, "The voucher or its campaign has reached a usage limit."},
+	{BudgetExceeded, "budget_exceeded", "budget_exceeded", 400, "The discount exceeds the remaining budget."},
 	{GiftAmountExceeded, "gift_amount_exceeded", "gift_amount_exceeded", 400, "The gift card's balance is below the requested credits."},
-	{PointsExceeded, "loyalty_card_points_exceeded", "loyalty_card_points_exceeded", 400, "The loyalty card has fewer points than the request wants to spend."},
-	{NoEffect, "no_effect", "no_effect", 400, "The voucher takes nothing off the order."},
+	{PointsExceeded, "loyalty_card_points_exceeded", "loyalty_card_points_exceeded", 400, "The loyalty card does not have enough points."},
+	{NoEffect, "no_effect", "no_effect", 400, "The voucher does not reduce the order total."},
 	{LockedBySession, "locked_by_session", "locked_by_session", 423, "The voucher's remaining uses are reserved by other sessions."},
 	{AlreadyRolledBack, "already_rolled_back", "already_rolled_back", 400, "The redemption has been rolled back."},
 	{InvalidRollback, "invalid_rollback_params", "invalid_rollback_params", 400, "The rollback is not valid."},
 	{InvalidAmount, "invalid_amount", "invalid_amount", 400, "The amount is not valid."},
-	{CapacityExceeded, "capacity", "capacity", 503, "A limit of the system is reached."},
+	{CapacityExceeded, "capacity", "capacity", 503, "The server has reached a capacity limit."},
 }
 
 // others are the outcomes that refuse nothing. An internal one that reaches a caller is
 // our mistake.
 var others = [...]outcomeRow{
 	{OK, "ok", "", 200, "Done."},
-	{TooLate, "too_late", "", 500, "The command came too late; nothing was done."},
+	{TooLate, "too_late", "", 500, "The command expired and was not applied."},
 	{Stale, "stale", "", 500, "The command was evaluated before a change of its campaign."},
 	{Reevaluate, "reevaluate", "", 500, "The command was evaluated for another state."},
 	{Moved, "moved", "", 500, "The slot is owned by another shard."},

@@ -53,7 +53,7 @@ func (c CodeConfig) Compile(rules CodeRules) (*CodePattern, error) {
 		return nil, err
 	}
 	if p.Random() == 0 {
-		return nil, &PatternError{fieldPattern, "needs a random character beside the check character"}
+		return nil, &PatternError{fieldPattern, "needs a random character in addition to the check character"}
 	}
 	if err := p.checkShape(rules); err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func (c CodeConfig) template() ([]patternPiece, error) {
 		return append(pieces, patternPiece{field: fieldPostfix, text: c.Postfix}), nil
 	}
 	if len(c.Pattern) > CodeBytesMax {
-		return nil, &PatternError{fieldPattern, "is longer than a code"}
+		return nil, &PatternError{fieldPattern, "exceeds the maximum code length"}
 	}
 	start := 0
 	for i := range len(c.Pattern) {
@@ -93,7 +93,7 @@ func (c CodeConfig) template() ([]patternPiece, error) {
 		}
 	}
 	if start == 0 {
-		return nil, &PatternError{fieldPattern, "has no # that stands for a random character"}
+		return nil, &PatternError{fieldPattern, "must contain a # placeholder for a random character"}
 	}
 	return append(pieces,
 		patternPiece{field: fieldPattern, text: c.Pattern[start:]},
@@ -111,7 +111,7 @@ func compileCharset(charset string, rules CodeRules) (string, error) {
 	for i := range len(charset) {
 		c := charset[i]
 		if c <= ' ' || c >= 0x7f {
-			return "", &PatternError{fieldCharset, "may only have printable ASCII characters without space"}
+			return "", &PatternError{fieldCharset, "must contain only printable ASCII characters and no spaces"}
 		}
 		if folded := rules.foldASCII(charset[i : i+1])[0]; !seen[folded] {
 			seen[folded] = true
@@ -119,7 +119,7 @@ func compileCharset(charset string, rules CodeRules) (string, error) {
 		}
 	}
 	if len(distinct) < 2 {
-		return "", &PatternError{fieldCharset, "needs at least two characters that the project tells apart"}
+		return "", &PatternError{fieldCharset, "needs at least two characters that are distinct in this project"}
 	}
 	return string(distinct), nil
 }
@@ -137,7 +137,7 @@ func compileLiterals(template []patternPiece, rules CodeRules) ([]string, error)
 		}
 		pending += piece.text
 		if len(pending) > CodeBytesMax {
-			return nil, &PatternError{piece.field, "makes the code longer than a code may be"}
+			return nil, &PatternError{piece.field, "makes the code exceed the maximum length"}
 		}
 		for range piece.random {
 			literals = append(literals, pending)
@@ -165,10 +165,10 @@ func (p *CodePattern) checkShape(rules CodeRules) error {
 	}
 	code, err := rules.Parse(sample)
 	if err != nil {
-		return &PatternError{fieldPattern, "makes no valid code: " + err.Error()}
+		return &PatternError{fieldPattern, "does not produce a valid code: " + err.Error()}
 	}
 	if code.Issued != sample {
-		return &PatternError{fieldPattern, "begins or ends with white space, which codes do not keep"}
+		return &PatternError{fieldPattern, "must not begin or end with whitespace"}
 	}
 	return nil
 }

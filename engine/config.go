@@ -138,7 +138,7 @@ func (c *Config) withDefaults() error {
 		errs = append(errs, fmt.Errorf("defaults: %q is neither %s nor %s", c.Defaults, wire.DefaultsScrip, wire.DefaultsVoucherify))
 	}
 	if (c.AppID == "") != (c.AppToken == "") {
-		errs = append(errs, errors.New("an app id and an app token come together"))
+		errs = append(errs, errors.New("app ID and app token must be set together"))
 	}
 	n := &c.node
 	if n.Supports == 0 {

@@ -202,7 +202,7 @@ func TestWhatEndsSoonIsToldOnce(t *testing.T) {
 	w.after(3*24, in, "")
 	w.after(24, in, "points")
 	w.after(9*24, in, "")
-	for to, want := range map[string]string{"code": "until 25 January 2027", "card": "25.50 USD", "points": "70 of your points end soon. You can spend them until 25 January 2027"} {
+	for to, want := range map[string]string{"code": "until 25 January 2027", "card": "25.50 USD", "points": "70 of your points expire soon. You can spend them until 25 January 2027"} {
 		if text := in.to(to + "@c.example")[0].Text; !strings.Contains(text, want) {
 			t.Errorf("want %q in %s", want, text)
 		}
@@ -347,7 +347,7 @@ func TestAnAutomationSaysWhyItGaveNoCode(t *testing.T) {
 	w.after(1, in, "")
 	same(t, "events", len(w.eventsOf(wire.EventBirthday)), 1)
 	a, err := w.Automations(t.Context(), w.c)
-	if w.ok(err); !strings.Contains(a.Birthday.Error, "Every code of the campaign One is taken") || a.AfterOrder != nil {
+	if w.ok(err); !strings.Contains(a.Birthday.Error, "All codes of the campaign One are assigned") || a.AfterOrder != nil {
 		t.Errorf("%+v", a.Birthday)
 	}
 }

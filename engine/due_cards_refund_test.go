@@ -154,7 +154,7 @@ func TestNoCardPaysOnAnOrderThatSellsCards(t *testing.T) {
 	refused := func(order string) {
 		t.Helper()
 		_, err := w.shop().Try(order, "CARD", `,"order":`+order)
-		if w.wants(err, wire.KeyOrderRulesViolated); !strings.Contains(err.Error(), "an order of their own") {
+		if w.wants(err, wire.KeyOrderRulesViolated); !strings.Contains(err.Error(), "a separate order") {
 			t.Errorf("%s: %v", order, err)
 		}
 	}

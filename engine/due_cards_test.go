@@ -430,7 +430,7 @@ func TestACardThatCannotBeMadeIsTold(t *testing.T) {
 	w.shop().Product(`{"source_id":"few","gift_card":{"campaign":"Few","min_amount":1,"max_amount":100}}`)
 	w.writeOrder(bobs("17", "PAID", `{"source_id":"few","price":100}`, present(1, 5000, "")))
 	why := w.cardsAre("17", "FAILED 0, DELIVERED 5000")[0].Error
-	if told := w.eventsOf(wire.EventCardFailed); len(told) != 1 || told[0].Error != why || !strings.Contains(why, "free code") {
+	if told := w.eventsOf(wire.EventCardFailed); len(told) != 1 || told[0].Error != why || !strings.Contains(why, "nearly exhausted") {
 		t.Errorf("%q, %+v", why, told)
 	}
 }

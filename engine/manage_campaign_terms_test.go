@@ -39,9 +39,9 @@ func TestTermsOfCodesAreChanged(t *testing.T) {
 		if then := read.Redemption.Voucher; jsonOf(t, then.Discount) != jsonOf(t, made.Voucher.Discount) || then.Redemption.Quantity.Value != 1 {
 			t.Errorf("redeemed at first, and shown with %s", jsonOf(t, then))
 		}
-		edit(`{"voucher":{"redemption":{"quantity":1}}}`, "Codes that were redeemed once or more cannot be redeemed any more.")
+		edit(`{"voucher":{"redemption":{"quantity":1}}}`, "Codes that were redeemed once or more can no longer be redeemed.")
 		w.shop().Refused("ONE", `,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
-		edit(`{"voucher":{"redemption":{"quantity":null,"per_customer":1}}}`, "Uses from before the codes had a limit for each customer do not count for it.")
+		edit(`{"voucher":{"redemption":{"quantity":null,"per_customer":1}}}`, "Earlier uses of the codes do not count toward the new per-customer limit.")
 		w.reopen()
 		w.shop().Refused("ONE", `,"order":{"amount":1000}`, wire.KeyMissingCustomer)
 		edit(`{"voucher":{"redemption":{"per_customer":null}}}`, "")

@@ -118,7 +118,7 @@ func TestCodesHaveWindowsOfTheirOwn(t *testing.T) {
 	w.shop().Redeem("ALL", order)
 	f := func(opens int64) {
 		t.Helper()
-		if e := w.shop().Refused("LATE", order, wire.KeyVoucherNotActiveNow); e.Details != "It is open again at "+instant(opens) {
+		if e := w.shop().Refused("LATE", order, wire.KeyVoucherNotActiveNow); e.Details != "It is active again at "+instant(opens) {
 			t.Error(e)
 		}
 	}

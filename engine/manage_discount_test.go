@@ -95,9 +95,9 @@ func TestOrdersThatADiscountIsNotFor(t *testing.T) {
 	f(`{"type":"AMOUNT","amount_off":5,"buy":{"quantity":5}}`, basket, wire.KeyOrderRulesViolated, "The order must have 5 paid units of any product")
 	f(`{"type":"AMOUNT","amount_off":5,"effect":"APPLY_TO_ITEMS"}`, `,"order":{"amount":100}`, wire.KeyOrderRulesViolated, "The order must have an item of any product")
 	f(`{"type":"AMOUNT","amount_off":5,"effect":"APPLY_TO_ITEMS"}`, "", wire.KeyMissingOrder, "")
-	f(`{"type":"AMOUNT","amount_off":5}`, `,"order":{"amount":0}`, wire.KeyNoEffect, "Nothing is left to pay. It is not used up")
-	f(`{"type":"FIXED","fixed_amount":500}`, `,"order":{"amount":300}`, wire.KeyNoEffect, "The fixed price is not below the present one. It is not used up")
-	f(`{"type":"PERCENT","percent_off":1}`, `,"order":{"amount":4}`, wire.KeyNoEffect, "What it would take off is less than the smallest coin. It is not used up")
+	f(`{"type":"AMOUNT","amount_off":5}`, `,"order":{"amount":0}`, wire.KeyNoEffect, "Nothing is left to pay. The code was not used")
+	f(`{"type":"FIXED","fixed_amount":500}`, `,"order":{"amount":300}`, wire.KeyNoEffect, "The fixed price is not below the current price. The code was not used")
+	f(`{"type":"PERCENT","percent_off":1}`, `,"order":{"amount":4}`, wire.KeyNoEffect, "The discount rounds to zero. The code was not used")
 }
 
 // Shops redeem with the lines of a validation's answer. What those say of

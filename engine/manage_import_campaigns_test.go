@@ -49,7 +49,7 @@ func TestCampaignsComeWithTheirCodes(t *testing.T) {
 	if len(tried.Refused) > 0 || tried.Rejected > 0 || len(tried.Campaigns) != 2 || tried.Campaigns[0].Create == nil || tried.Campaigns[0].Codes != 2 {
 		t.Fatalf("%s", jsonOf(t, tried))
 	}
-	if notes := strings.Join(tried.Notes, "; "); !strings.Contains(notes, "the limits of the campaign =Sale count from now on") || strings.Contains(notes, "Cards count") {
+	if notes := strings.Join(tried.Notes, "; "); !strings.Contains(notes, "the limits of the campaign =Sale start from zero") || strings.Contains(notes, "Cards count") {
 		t.Error(notes)
 	}
 	if _, err := other.offers.Campaign(ctx, other.c, "Cards"); err == nil {
@@ -118,7 +118,7 @@ func TestCampaignsThatDoNotFit(t *testing.T) {
 		}
 	}
 	says(FormatCSV, "Code,Campaign,Gift Amount\nF-1,Ten,5000\n", "Ten", "DISCOUNT_VOUCHER, not GIFT_VOUCHER")
-	says(FormatCSV, "Code,Campaign\nF-1,New\n", "New", "does not say what F-1 gives")
+	says(FormatCSV, "Code,Campaign\nF-1,New\n", "New", "has no value for F-1")
 	says(FormatCSV, "Code,Campaign,Voucher Type,Value,Discount Type\nF-1,New,GIFT_VOUCHER,500,\nF-2,New,DISCOUNT_VOUCHER,10,PERCENT\n", "New", "F-2 is a DISCOUNT_VOUCHER")
 	says(FormatCSV, "Code,Campaign\nOVER-1,Over\n", "ended on 2001-01-31")
 	w.shop().TenPercent("Off", `,"active":false`, "")

@@ -49,7 +49,7 @@ func TestRedemptionsHaveTheirRoom(t *testing.T) {
 	w.Engine = open(t, w.fs, func(c *Config) {
 		c.Clock, c.MemoryBudgetBytes, c.Logger = w.clock, held, slog.New(slog.NewTextHandler(&log, nil))
 	})
-	if text := log.String(); !strings.Contains(text, "redemptions are refused") || strings.Contains(text, "redemptions go on") {
+	if text := log.String(); !strings.Contains(text, "redemptions are rejected") || strings.Contains(text, "redemptions continue") {
 		t.Errorf("the log of a server that refuses redemptions says:\n%s", text)
 	}
 	w.c = w.offers.Default()

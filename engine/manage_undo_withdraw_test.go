@@ -60,7 +60,7 @@ func TestUndoneCodesDoNotRedeemWhileTheMemoryIsFull(t *testing.T) {
 		await.Until(t, "the undoing waits for room", func() bool {
 			job, err := w.bulk.AsyncAction(t.Context(), w.c, undo)
 			w.ok(err)
-			return strings.Contains(job.WaitsFor, "refused already")
+			return strings.Contains(job.WaitsFor, "already declined")
 		})
 		w.openWith(w.core.Shards[0].State.Memory().Budget)
 	}
@@ -165,7 +165,7 @@ func TestCodesToDeleteDoNotRedeemWhileTheMemoryIsFull(t *testing.T) {
 		await.Until(t, "the deletion waits for room", func() bool {
 			job, err := w.bulk.AsyncAction(t.Context(), w.c, accepted.AsyncActionID)
 			w.ok(err)
-			return strings.Contains(job.WaitsFor, "refused already")
+			return strings.Contains(job.WaitsFor, "already declined")
 		})
 		w.openWith(w.core.Shards[0].State.Memory().Budget)
 	}

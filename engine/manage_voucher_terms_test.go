@@ -56,8 +56,8 @@ func TestLimitsAreChanged(t *testing.T) {
 	}
 	says(`{"redemption":{"quantity":3}}`, "")
 	first := w.shop().Redeem("LIMITED", `,"order":{"amount":1000}`)
-	says(`{"redemption":{"quantity":1}}`, "The code was redeemed 3 times and may be once: it cannot be redeemed any more.")
-	says(`{"redemption":{"quantity":null,"per_customer":1}}`, "Uses from before the code had a limit for each customer do not count for it.")
+	says(`{"redemption":{"quantity":1}}`, "The code was redeemed 3 times and can be redeemed only once: it has no uses left.")
+	says(`{"redemption":{"quantity":null,"per_customer":1}}`, "Earlier uses of the code do not count toward the new per-customer limit.")
 	says(`{"redemption":{"per_customer":null}}`, "")
 	read, err := w.offers.Redemption(t.Context(), w.c, first.ID)
 	if w.ok(err); read.Redemption.Voucher.Redemption.Quantity != wire.Some[int64](3) {

@@ -21,7 +21,7 @@ func OpenKeyring(cfg Config) (_ *Keyring, err error) {
 		return nil, err
 	}
 	if _, err := cfg.FS.Stat(cfg.FS.PathJoin(cfg.Dir, node.ReplicaDir)); err != nil {
-		return nil, fmt.Errorf("%s is no data directory: %w", cfg.Dir, err)
+		return nil, fmt.Errorf("%s is not a data directory: %w", cfg.Dir, err)
 	}
 	e := newEngine(cfg)
 	defer func() {

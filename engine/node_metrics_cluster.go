@@ -15,21 +15,21 @@ type clusterDescs struct {
 
 func describeCluster(desc func(room, name, help string, labels ...string) *prometheus.Desc) clusterDescs {
 	return clusterDescs{
-		leaders: desc("raftstore", "leaders", "Leaders of the group that this node is: 1 while it leads, else 0.", "cluster", "group"),
+		leaders: desc("raftstore", "leaders", "Leaders on this node: 1 if it leads the Raft group, otherwise 0.", "cluster", "group"),
 		elections: desc("raftstore", "elections_total",
-			"Elections of the group since it began: its term, which all of its nodes share.", "cluster", "group"),
-		members: desc("raftstore", "members", "Members of the group: voters, and learners that get everything and have no vote.", "group", "role"),
+			"Elections since the Raft group was created (its term).", "cluster", "group"),
+		members: desc("raftstore", "members", "Members of the Raft group: voters and non-voting learners.", "group", "role"),
 		spare: desc("raftstore", "spare_voters",
-			"Voters that may fail before changes stop, below 0 once they have stopped; on the leader.", "group"),
-		silent: desc("raftstore", "member_silent_seconds", "Seconds since a member last answered; on the leader.", "group", "member"),
-		behind: desc("raftstore", "member_behind_entries", "Entries of the log that a member has not confirmed; on the leader.", "group", "member"),
+			"Voters that can fail before quorum is lost; negative without quorum. Reported by the leader.", "group"),
+		silent: desc("raftstore", "member_silent_seconds", "Seconds since a member last responded. Reported by the leader.", "group", "member"),
+		behind: desc("raftstore", "member_behind_entries", "Entries of the log that a member has not acknowledged. Reported by the leader.", "group", "member"),
 		age: desc("raftstore", "replica_age_seconds",
-			"Seconds by which what this node holds may be older than what its leader has: 0 on the leader, -1 until it has caught up with one.", "group"),
+			"Seconds by which this node's data may lag the leader: 0 on the leader, -1 until it has caught up.", "group"),
 		clock: desc("engine", "clock_time_seconds",
-			"Time on this node's clock, in seconds since 1970, to compare the nodes of a cluster by.", "cluster"),
+			"Time on this node's clock in Unix seconds, for detecting clock skew.", "cluster"),
 		connections: desc("raftstore", "connections", "Connections to other nodes."),
 		certificate: desc("raftstore", "certificate_end_time_seconds",
-			"Time at which this node's certificate for other nodes ends, in seconds since 1970; 0 without one."),
+			"Time at which this node's cluster certificate expires, in Unix seconds; 0 without one."),
 	}
 }
 

@@ -11,7 +11,7 @@ type historyDescs struct{ archived, journal, segments, records, disk, memory *pr
 
 func describeHistory(desc func(room, name, help string, labels ...string) *prometheus.Desc) historyDescs {
 	return historyDescs{
-		archived: desc("shard", "sealed_seq", "Sequence of the newest journal record that is in the history only.", "shard"),
+		archived: desc("shard", "sealed_seq", "Sequence number of the newest archived journal record.", "shard"),
 		journal:  desc("shard", "journal_bytes", "Bytes of the journal records in memory.", "shard"),
 		segments: desc("history", "segments", "Segments of the history.", "shard"),
 		records:  desc("history", "records", "Records in the history.", "shard"),

@@ -37,25 +37,25 @@ type watchDescs struct {
 
 func describeWatch(desc func(room, name, help string, labels ...string) *prometheus.Desc) watchDescs {
 	return watchDescs{
-		states: desc("engine", "state", "State of the node: 1 for the one that it is in.", "state"),
-		build:  desc("engine", "build_info", "Info about the build: 1 for the version that runs.", "version"),
-		backup: desc("engine", "backup_time_seconds", "Time of the newest backup, in seconds since 1970; 0 if there was none."),
+		states: desc("engine", "state", "State of the node: 1 for the current state.", "state"),
+		build:  desc("engine", "build_info", "Info about the build: 1 for the running version.", "version"),
+		backup: desc("engine", "backup_time_seconds", "Time of the latest backup in Unix seconds; 0 if there is none."),
 		kept: desc("engine", "backup_behind_seconds",
-			"Seconds by which the backup of --backup-to is behind; 0 without one, and on nodes of a cluster that do not keep it."),
+			"Seconds by which the continuous backup (--backup-to) lags; 0 if it is disabled or another node writes it."),
 		checked: desc("engine", "backup_checked_time_seconds",
-			"Newest moment that can be restored from the backup of --backup-to, by what was read of it, in seconds since 1970; 0 if nothing was read yet."),
+			"Newest verified restore point of the continuous backup, in Unix seconds; 0 before the first verification."),
 		from: desc("engine", "backup_from_time_seconds",
-			"First moment from which on the backup of --backup-to has no gap, in seconds since 1970, for a day or longer after there was one; 0 if there was none."),
+			"First moment after the latest gap in the continuous backup, in Unix seconds, reported for at least a day; 0 if there was no gap."),
 		warnings: desc("engine", "backup_warnings",
-			"Warnings about the backup of --backup-to, 1 for each reason why it may not help when it is needed: it is on the disk of the data, the place is "+
-				"another one than before, another server writes there, pieces are missing in it, the last check of it failed, or the server was started without --backup-to.", "reason"),
+			"Warnings about the continuous backup, 1 per reason: it shares the data disk, its destination changed, "+
+				"another server writes there, segments are missing, verification failed, or the server started without --backup-to.", "reason"),
 		snapshot: desc("engine", "snapshot_time_seconds",
-			"Time up to which the newest snapshot has everything, in seconds since 1970; 0 if there is none yet.", "group"),
+			"Time covered by the latest snapshot, in Unix seconds; 0 if there is none.", "group"),
 		used: desc("engine", "campaign_limit_used_ratio",
-			"Highest ratio, from 0 to 1, that is used of a limit over all codes of a campaign, for the campaigns nearest to their end.", "campaign"),
+			"Highest usage ratio, from 0 to 1, of a campaign-wide limit, for the campaigns closest to their limits.", "campaign"),
 		refused: desc("engine", "refused_changes",
-			"1 while all changes are refused here for want of room, redemptions among them: disk_full or capacity.", "error"),
-		guesses: desc("engine", "key_unknown_codes_total", "Unknown codes that were asked for with a server key, for the keys with most of them.", "key"),
+			"1 while this node rejects all writes, including redemptions, with disk_full or capacity.", "error"),
+		guesses: desc("engine", "key_unknown_codes_total", "Unknown codes requested per API key, for the keys with the highest counts.", "key"),
 	}
 }
 

@@ -280,7 +280,7 @@ func TestADirectoryNeedsItsHistory(t *testing.T) {
 	}
 	for name, damage := range map[string]func(p *past, dir string){
 		"missing": func(p *past, dir string) { p.ok(p.fs.RemoveAll(dir)) },
-		"of another journal": func(p *past, dir string) {
+		"belongs to another journal": func(p *past, dir string) {
 			other := newPast(t, 1)
 			other.shop().Redeem("CARD", `,"order":{"amount":1000}`)
 			other.advance(day)

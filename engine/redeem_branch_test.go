@@ -169,7 +169,7 @@ func TestCodesHoldInSomeBranches(t *testing.T) {
 	_, err = w.saleAs(inBranch(w.c, "s"))
 	w.wants(err, wire.KeyRedemptionRulesViolated)
 	e := w.shop().Refused("SALE", `,"order":{"amount":1000}`, wire.KeyRedemptionRulesViolated)
-	same(t, "the refusal", e.Field+": "+e.Details, "branch: The code holds only in these branches: North")
+	same(t, "the refusal", e.Field+": "+e.Details, "branch: This code is only valid at these stores: North")
 	change := func(body string) error {
 		_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", basetest.Decode[wire.CampaignUpdate](t, body))
 		return err

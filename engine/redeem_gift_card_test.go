@@ -113,7 +113,7 @@ func TestMoneyThatComesBackToACardThatIsOver(t *testing.T) {
 			}
 		}
 	}
-	f(`{"expiration_date":"2001-01-01"}`, "it ended at 2001-01-0")
+	f(`{"expiration_date":"2001-01-01"}`, "it expired at 2001-01-0")
 	f(`{"active":false}`, "it is disabled")
 	f(`{"metadata":{"a":1}}`, "")
 }

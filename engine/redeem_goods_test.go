@@ -251,7 +251,7 @@ func TestAReturnSaysWhyItDoesNotKnowWhatWasAddedLater(t *testing.T) {
 	const cup = `{"items":[{"product_id":"cup"}]}`
 	_, err = w.offers.Return(t.Context(), w.c, sold.ID, basetest.Decode[wire.ReturnRequest](t, cup))
 	w.wants(err, wire.KeyInvalidRollbackParams)
-	if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Field != "items[0]" || !strings.Contains(e.Details, "no line that the order had when it was redeemed on") {
+	if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Field != "items[0]" || !strings.Contains(e.Details, "does not match any item that the order had at redemption") {
 		t.Errorf("%v", err)
 	}
 	w.changes("o-1", `{"order":`+both+`}`, "-100 0")

@@ -59,16 +59,16 @@ func TestRefusalsInOrderOfPrecedence(t *testing.T) {
 			{"CODE", nobody, wire.KeyVoucherDisabled, "The voucher is disabled", func() { switchCode(true); switchCampaign(false) }},
 			{"CODE", nobody, wire.KeyVoucherDisabled, "The campaign is disabled", func() { switchCampaign(true) }},
 			{"CODE", nobody, wire.KeyVoucherNotActive, "It starts at 2090-01-01T00:00:00.000Z", func() { editCampaign(`{"start_date":null}`) }},
-			{"CODE", nobody, wire.KeyVoucherExpired, "It ended at 2020-01-01T00:00:00.000Z", func() { edit(`{"expiration_date":null}`) }},
+			{"CODE", nobody, wire.KeyVoucherExpired, "It expired at 2020-01-01T00:00:00.000Z", func() { edit(`{"expiration_date":null}`) }},
 			{"CODE", nobody, wire.KeyMissingCustomer, "", nil},
 			{"CODE", `,"customer":{"source_id":"bob"}`, wire.KeyCustomerRulesViolated, "The voucher belongs to another customer", nil},
 			{"CODE", `,"customer":{"source_id":"ann"}`, wire.KeyMissingOrder, "", nil},
 			{"CODE", `,"order":{"currency":"EUR"},"customer":{"source_id":"ann"}`, wire.KeyMissingAmount,
-				"order.amount is missing, and there are no items with prices. Send it for an order that is known here, too", nil},
+				"order.amount is missing, and there are no items with prices. It is required even for an existing order", nil},
 			{"CODE", `,"order":{"items":[{"price":5},{"product_id":"hat"}]},"customer":{"source_id":"ann"}`, wire.KeyMissingAmount,
-				"order.items[1].price is missing, and no product here gives it one", nil},
+				"order.items[1].price is missing, and no stored product provides a price", nil},
 			{"CODE", `,"order":{"amount":1,"currency":"EUR"},"customer":{"source_id":"ann"}`, wire.KeyCurrencyMismatch, "", nil},
-			{"CODE", right, wire.KeyQuantityExceeded, "1 of 1 uses are taken", nil},
+			{"CODE", right, wire.KeyQuantityExceeded, "1 of 1 redemptions used", nil},
 		} {
 			e := w.shop().Refused(step.code, step.more, step.key)
 			if step.details != "" && e.Details != step.details {

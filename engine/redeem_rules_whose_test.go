@@ -23,7 +23,7 @@ func TestARefusalDoesNotSayWhoseTheCodeIs(t *testing.T) {
 		code := fmt.Sprint("C", w.keys.Add(1))
 		w.ruled(code, code, w.rule(`{"1":{"name":`+condition+`}}`).ID)
 		e := w.shop().Refused(code, stranger, wire.KeyCustomerRulesViolated)
-		if e.Details != "It is not for this customer" {
+		if e.Details != "This customer is not eligible" {
 			t.Errorf("%s: %q", condition, e.Details)
 		}
 		for _, caller := range []Caller{w.c.Caller, till} {
@@ -68,7 +68,7 @@ func TestARefusalSaysThatACodeIsForAnotherWayToSell(t *testing.T) {
 		w.ruled(code, code, w.rule(`{"1":{"name":`+condition+`}}`).ID)
 		var e *wire.Error
 		err := w.Redeem(t.Context(), web, basetest.Request(t, code, order50), new(wire.RedeemResponse))
-		if !errors.As(err, &e) || e.Key != wire.KeyRedemptionRulesViolated || e.Details != "It is not for this way to sell" {
+		if !errors.As(err, &e) || e.Key != wire.KeyRedemptionRulesViolated || e.Details != "It is not valid for this sales channel" {
 			t.Errorf("%s: %v", condition, err)
 		}
 		w.ok(w.Redeem(t.Context(), till, basetest.Request(t, code, order50), new(wire.RedeemResponse)))

@@ -20,7 +20,7 @@ func TestCampaignsAreOpenByTheirSchedule(t *testing.T) {
 			"validity_hours":{"daily":[{"start_time":"10:00","expiration_time":"11:00","days_of_week":[5]}]}`, `,"redemption":{"quantity":null}`).ID
 		w.shop().Add(id, "HAPPY", `{}`)
 		const order = `,"order":{"amount":1000}`
-		if e := w.shop().Refused("HAPPY", order, wire.KeyVoucherNotActiveNow); e.Details != "It is open again at "+instant(epoch+hour) {
+		if e := w.shop().Refused("HAPPY", order, wire.KeyVoucherNotActiveNow); e.Details != "It is active again at "+instant(epoch+hour) {
 			t.Error(e.Details)
 		}
 		w.shop().Refused("HAPPY", "", wire.KeyVoucherNotActiveNow) // before it is missed that there is no order (P6)

@@ -12,7 +12,7 @@ func TestPartsOfACoinAreTold(t *testing.T) {
 	w := newWorld(t, 1)
 	for amount, told := range map[string]bool{"50": true, "123456": true, "500000": false} {
 		card := w.shop().Create("NEW"+amount, `{"type":"GIFT_VOUCHER","gift":{"amount":`+amount+`,"currency":"HUF"}}`)
-		if got := strings.Contains(strings.Join(card.Notices, " "), "minor units: "+amount+" are "); got != told {
+		if got := strings.Contains(strings.Join(card.Notices, " "), "minor units: "+amount+" is "); got != told {
 			t.Errorf("a card with %s: %q", amount, card.Notices)
 		}
 	}
@@ -22,7 +22,7 @@ func TestPartsOfACoinAreTold(t *testing.T) {
 		amount int64
 		notice string
 	}{
-		{"NEW500000", 50, "Amounts are in minor units: 50 are 0.50 HUF, and nobody can pay less than 1.00."},
+		{"NEW500000", 50, "Amounts are in minor units: 50 is 0.50 HUF, and the smallest payable amount is 1.00."},
 		{"NEW500000", 5000, ""},
 		{"EURO", 50, ""},
 	} {

@@ -232,7 +232,7 @@ func (x *exchange) acquireMemory(bytes int64) error {
 		if x.server.streaming.Err() != nil {
 			return refuse(wire.KeyDraining, "")
 		}
-		return refuse(wire.KeyTooManyRequests, "Other large requests use all the memory for longer than this one may wait")
+		return refuse(wire.KeyTooManyRequests, "Timed out waiting for memory used by other large requests")
 	}
 	x.memory = bytes
 	x.ctx = x.server.contexts.at(time.Now())

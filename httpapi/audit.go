@@ -30,7 +30,7 @@ func listAudit(x *exchange) error {
 func (o *Ops) audit(ctx *fasthttp.RequestCtx) {
 	after, err := ctx.QueryArgs().GetUint("after")
 	if err != nil && len(ctx.QueryArgs().Peek("after")) > 0 {
-		o.fail(ctx, wire.KeyInvalidQueryParams, "after must be the number of an entry")
+		o.fail(ctx, wire.KeyInvalidQueryParams, "after must be an entry number")
 		return
 	}
 	lines, err := o.engine.AuditRecords(o.base, uint64(max(after, 0)))

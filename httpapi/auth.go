@@ -119,7 +119,7 @@ func (s *Server) unknown(appID []byte) error {
 		return err
 	}
 	s.engine.Denied(appID, engine.Caller{})
-	return refuse(wire.KeyUnauthorized, "")
+	return refuse(wire.KeyUnauthorized, "Send a valid API key in X-App-Id and X-App-Token, or a token in Authorization: Bearer. Public keys use X-Client-Application-Id and X-Client-Token")
 }
 
 // tokenPath is where a client gets a bearer token.

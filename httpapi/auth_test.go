@@ -39,7 +39,7 @@ func TestTheEngineIsToldWhoWasRefused(t *testing.T) {
 // instead of asking another node.
 func TestWhoCannotKnowAKeyDeniesNobody(t *testing.T) {
 	n := start(t, Limits{})
-	n.engine.unsure = refuse(wire.KeyUnavailable, "This node hears nothing")
+	n.engine.unsure = refuse(wire.KeyUnavailable, "This node has lost contact")
 	f := func(path string, headers ...string) {
 		t.Helper()
 		n.wantError(n.as("", "GET", path, "", headers...), 503, wire.KeyUnavailable)
@@ -96,6 +96,9 @@ func TestUnauthorizedIsUniform(t *testing.T) {
 		n.wantError(a, 401, wire.KeyUnauthorized)
 		if a.header.Get("WWW-Authenticate") == "" {
 			t.Error("a 401 without a challenge")
+		}
+		if !strings.Contains(a.body, "X-App-Token") {
+			t.Errorf("the details do not name the header: %s", a.body)
 		}
 		if first == "" {
 			first = a.body

@@ -339,7 +339,7 @@ func TestAListenerOutlivesItsErrors(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if n := strings.Count(log.String(), "no connection can be accepted"); n != 1 {
+	if n := strings.Count(log.String(), "unable to accept connections"); n != 1 {
 		t.Errorf("logged %d times", n)
 	}
 	if err := errors.Join(client.Close(), served.Close(), l.Close()); err != nil {

@@ -48,7 +48,7 @@ func isForCommands(path string) bool {
 func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string, cmd *wire.Command) error {
 	as, known := commandRequests[cmd.Type]
 	if !known {
-		return refuseField(wire.KeyInvalidPayload, "type", fmt.Sprintf("%q is no type of command; there are %s", cmd.Type, strings.Join(slices.Sorted(maps.Keys(commandRequests)), ", ")))
+		return refuseField(wire.KeyInvalidPayload, "type", fmt.Sprintf("%q is not a command type; valid types: %s", cmd.Type, strings.Join(slices.Sorted(maps.Keys(commandRequests)), ", ")))
 	}
 	if as.of == nil && (len(cmd.Body) == 0 || string(cmd.Body) == "null") {
 		return refuseField(wire.KeyInvalidPayload, "body", "body is missing")

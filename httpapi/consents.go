@@ -49,7 +49,7 @@ func (x *exchange) saidConsents() (said map[string]bool, err error) {
 		return nil, err
 	}
 	if len(body) > 0 && json.Unmarshal(body, &said) != nil {
-		return nil, refuse(wire.KeyInvalidPayload, "The body must say true or false for each consent")
+		return nil, refuse(wire.KeyInvalidPayload, "The body must set each consent to true or false")
 	}
 	return said, nil
 }

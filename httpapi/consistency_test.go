@@ -26,7 +26,7 @@ func TestOldAnswersAreForWhoAsksForThem(t *testing.T) {
 	ask("?consistency=strong", time.Second, http.StatusOK, "", false)
 	ask("?consistency=stale", 1500*time.Millisecond, http.StatusOK, "1500", true)
 	ask("?consistency=stale", -1, http.StatusServiceUnavailable, "", false)
-	if a := n.as("viewer", http.MethodGet, "/v1/vouchers?consistency=weak", ""); a.status != http.StatusBadRequest || !strings.Contains(a.body, "known are strong and stale") {
+	if a := n.as("viewer", http.MethodGet, "/v1/vouchers?consistency=weak", ""); a.status != http.StatusBadRequest || !strings.Contains(a.body, "valid values: strong, stale") {
 		t.Errorf("%d %s", a.status, a.body)
 	}
 }

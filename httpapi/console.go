@@ -92,7 +92,7 @@ func (s *Server) serveSite(of *site) func(*exchange) error {
 func (s *Server) serveFile(x *exchange, name string) error {
 	p, err := s.console.open(name)
 	if err != nil {
-		return refuse(wire.KeyNotFound, "There is no such file: perhaps the page was open during an upgrade, and has to be loaded again")
+		return refuse(wire.KeyNotFound, "File not found. If the server was just upgraded, reload the page")
 	}
 	h := &x.http.Response.Header
 	h.SetContentType(pageTypes[path.Ext(name)])

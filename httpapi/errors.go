@@ -57,7 +57,7 @@ func malformedError(err error) wire.Error {
 	case errors.Is(err, fasthttp.ErrBodyTooLarge):
 		e = wire.NewError(wire.KeyPayloadTooLarge, "")
 	default:
-		e = wire.NewError(wire.KeyInvalidPayload, "This is not a valid HTTP request. The address speaks HTTP/1.1, without TLS unless it was given by --https-addr")
+		e = wire.NewError(wire.KeyInvalidPayload, "This is not a valid HTTP request. This address serves HTTP/1.1, with TLS only if it was set with --https-addr")
 	}
 	return e
 }

@@ -103,7 +103,7 @@ func (s *Server) startLoops() {
 	for range (runtime.GOMAXPROCS(0) + processorsPerLoop - 1) / processorsPerLoop {
 		l, err := s.newEventLoop()
 		if err != nil {
-			s.log.Info("io_uring is not available: requests are read and answered one by one, which costs a little more", "error", err)
+			s.log.Info("io_uring is not available: using unbatched I/O, which needs slightly more CPU", "error", err)
 			return
 		}
 		s.loops.all = append(s.loops.all, l)

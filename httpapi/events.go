@@ -26,7 +26,7 @@ func listEvents(x *exchange) error {
 	from := q.instant("created_at[after]")
 	q.byCursor()
 	if cursor != "" && from != 0 {
-		q.fail(wire.KeyInvalidQueryParams, "created_at[after]", "created_at[after] and cursor exclude each other")
+		q.fail(wire.KeyInvalidQueryParams, "created_at[after]", "created_at[after] cannot be combined with cursor")
 	}
 	if q.err != nil {
 		return q.err
@@ -56,7 +56,7 @@ func streamEvents(x *exchange) error {
 	from := q.oneOf("from", fromNow, fromBeginning)
 	tests := q.oneOf("test", "true", "false") == "true"
 	if cursor != "" && from != "" {
-		q.fail(wire.KeyInvalidQueryParams, "from", "from and cursor exclude each other")
+		q.fail(wire.KeyInvalidQueryParams, "from", "from cannot be combined with cursor")
 	}
 	if q.err != nil {
 		return q.err

@@ -145,7 +145,7 @@ func (x *exchange) headers() error {
 		all := h.PeekAll("Idempotency-Key")
 		for _, key := range all {
 			if !bytes.Equal(key, all[0]) { // which of them says whether this is a retry?
-				return refuseField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key", "Idempotency-Key stands there twice, and says two things")
+				return refuseField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key", "Idempotency-Key was sent twice with different values")
 			}
 		}
 		if key := h.Peek("Idempotency-Key"); len(key) > 0 {

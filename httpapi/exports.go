@@ -135,7 +135,7 @@ func downloadExport(x *exchange, id string) error {
 	h.Set(fasthttp.HeaderContentDisposition, `attachment; filename="`+name+`"`)
 	if ranged && length == 0 {
 		h.Set(fasthttp.HeaderContentRange, fmt.Sprintf("bytes */%d", size))
-		e := refuse(wire.KeyInvalidQueryParams, fmt.Sprintf("The file has %d bytes, and the range begins behind them", size))
+		e := refuse(wire.KeyInvalidQueryParams, fmt.Sprintf("The range starts beyond the end of the file (%d bytes)", size))
 		e.Code = fasthttp.StatusRequestedRangeNotSatisfiable
 		return e
 	}

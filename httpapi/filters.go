@@ -38,7 +38,7 @@ func (q *query) filters(p *engine.Page) {
 	}
 	if whole := q.text("filters"); whole != "" { // as JSON in one parameter
 		if whole[0] != '{' || !json.Valid([]byte(whole)) {
-			q.fail(wire.KeyInvalidQueryParams, "filters", "filters must be an object, as filters[code][conditions][$is]=A")
+			q.fail(wire.KeyInvalidQueryParams, "filters", "filters must be an object, such as filters[code][conditions][$is]=A")
 		}
 		p.AddFilter(whole)
 		return

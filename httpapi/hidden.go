@@ -39,7 +39,7 @@ func (x *exchange) guessable() error {
 	text := strings.TrimSpace(string(args.Peek("search")))
 	switch {
 	case refused != "":
-		return refuseField(wire.KeyForbidden, refused, x.who()+" sees "+x.hidden.what()+", and cannot ask so. Amounts, dates, states and campaigns can be asked for")
+		return refuseField(wire.KeyForbidden, refused, x.who()+" sees "+x.hidden.what()+" and cannot run this query. Filter by amount, date, status or campaign")
 	case !args.Has("search") || !x.hidden.codes:
 		return nil
 	}
@@ -99,7 +99,7 @@ func (h hides) what() string {
 	if h.codes {
 		return "the last four characters of codes"
 	}
-	return "only the ids of customers"
+	return "only customer IDs"
 }
 
 // hide leaves out of an answer what its reader does not see.
@@ -110,7 +110,7 @@ func (x *exchange) hide() {
 	}
 	body, err := x.hidden.from(res.Body())
 	if err != nil {
-		x.server.log.Error("an answer could not be masked", "route", x.route.name, "error", err)
+		x.server.log.Error("failed to mask a response", "route", x.route.name, "error", err)
 		body = []byte("{}")
 	}
 	res.SetBodyRaw(body)

@@ -50,7 +50,7 @@ func (l *listener) Accept() (net.Conn, error) {
 			return nil, net.ErrClosed
 		}
 		if left, due := l.failed.Due("accept", time.Now()); due {
-			l.log.Warn("no connection can be accepted for now", "address", l.Addr().String(), "error", err, "times", left+1)
+			l.log.Warn("temporarily unable to accept connections", "address", l.Addr().String(), "error", err, "times", left+1)
 		}
 		select {
 		case <-time.After(acceptRetry):

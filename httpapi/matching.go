@@ -41,7 +41,7 @@ func (x *exchange) looksAtAll() (context.Context, context.CancelFunc) {
 func (x *exchange) matchingChange() (*wire.MatchingChange, error) {
 	req, err := decode[wire.MatchingChange](x)
 	if err == nil && x.hidden.codes && (len(req.Filters) > 0 || req.Search != "") {
-		return nil, refuse(wire.KeyForbidden, x.who()+" sees the last four characters of codes, and can only name a campaign")
+		return nil, refuse(wire.KeyForbidden, x.who()+" sees the last four characters of codes and can only filter by campaign")
 	}
 	return req, err
 }

@@ -40,34 +40,34 @@ func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, certifi
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: "scrip_httpapi_" + name, Help: help}, labels)
 	}
 	m := &metrics{
-		requests: counter("requests_total", "Requests by route and class of status.", "route", "class"),
+		requests: counter("requests_total", "Requests by route and status class.", "route", "class"),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "scrip_httpapi_request_seconds",
-			Help:    "Seconds from the parsed header until the connection has the answer; for streams until they start.",
+			Help:    "Seconds from parsing the request header to writing the response, or to the start of a stream.",
 			Buckets: latencyBuckets,
 		}, []string{"route"}),
 		received: counter("received_bytes_total", "Bytes of request bodies read.", "route"),
-		sent:     counter("sent_bytes_total", "Bytes of answers' bodies.", "route"),
+		sent:     counter("sent_bytes_total", "Bytes of response bodies.", "route"),
 		inFlight: prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "scrip_httpapi_in_flight_requests", Help: "Requests being served, without uploads and streams.",
+			Name: "scrip_httpapi_in_flight_requests", Help: "Requests in flight, excluding uploads and streams.",
 		}, func() float64 { return float64(serving.Load()) }),
 		limit: prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "scrip_httpapi_places_requests", Help: "Limit of requests that are served at once; it falls while the processors do not keep up.",
+			Name: "scrip_httpapi_places_requests", Help: "Limit on concurrent requests; decreases under CPU saturation.",
 		}, func() float64 { return float64(limit.Load()) }),
 		streams: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "scrip_httpapi_open_streams", Help: "Open event streams and downloads.",
 		}),
 		certificate: prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "scrip_httpapi_certificate_end_time_seconds", Help: "Time at which the certificate of the API ends, in seconds since 1970; 0 without TLS.",
+			Name: "scrip_httpapi_certificate_end_time_seconds", Help: "Time at which the API certificate expires, in Unix seconds; 0 without TLS.",
 		}, certificateEnd),
 		panics: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "scrip_httpapi_panics_total", Help: "Requests that ended with a panic.",
 		}),
 		malformed: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "scrip_httpapi_malformed_total", Help: "Malformed requests: no valid HTTP, or not complete in time.",
+			Name: "scrip_httpapi_malformed_total", Help: "Malformed requests: invalid HTTP, or timed out before completion.",
 		}),
 	}
-	errors := counter("errors_total", "Errors that were answered, by error key.", "error")
+	errors := counter("errors_total", "Errors returned, by error key.", "error")
 	m.errors = make(map[string]prometheus.Counter)
 	for _, k := range wire.Keys() {
 		m.errors[k.Key] = errors.WithLabelValues(k.Key)

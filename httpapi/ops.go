@@ -167,12 +167,12 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 		return
 	}
 	if !o.isKnown(ctx, path) {
-		o.fail(ctx, wire.KeyUnauthorized, "The operators' port needs a certificate of its clients. Commands show the one of --ops-client-cert and --ops-client-key")
+		o.fail(ctx, wire.KeyUnauthorized, "The ops port requires a client certificate. In the CLI, set --ops-client-cert and --ops-client-key")
 		return
 	}
 	if !o.letsIn(ctx, path) {
 		ctx.Response.Header.Set(fasthttp.HeaderWWWAuthenticate, "Bearer")
-		o.fail(ctx, wire.KeyUnauthorized, "The operators' port needs its token, as Authorization: Bearer. Commands find it with --data, or get it with --ops-token")
+		o.fail(ctx, wire.KeyUnauthorized, "The ops port requires its token as Authorization: Bearer. In the CLI, set --data or --ops-token")
 		return
 	}
 	switch path {
@@ -253,7 +253,7 @@ func (o *Ops) readyz(ctx *fasthttp.RequestCtx) {
 	}
 	if ctx.QueryArgs().Has("verbose") {
 		if why := o.engine.RefusesChanges(); ready && why != "" {
-			answer += "- changes are refused, redemptions too: " + why + "\n"
+			answer += "- writes are rejected, including redemptions: " + why + "\n"
 		}
 		for _, reason := range reasons[:min(len(reasons), readinessReasonsMax)] {
 			answer += "- " + reason + "\n"
@@ -276,7 +276,7 @@ func (o *Ops) mayChange(ctx *fasthttp.RequestCtx, allowed string) bool {
 		ctx.Response.Header.Set(fasthttp.HeaderAllow, allowed)
 		o.fail(ctx, wire.KeyMethodNotAllowed, "")
 	case len(ctx.Request.Header.Peek(fasthttp.HeaderOrigin)) > 0:
-		o.fail(ctx, wire.KeyForbidden, "Not from a browser")
+		o.fail(ctx, wire.KeyForbidden, "Browser requests are not allowed")
 	default:
 		return true
 	}
@@ -322,7 +322,7 @@ func (o *Ops) clock(ctx *fasthttp.RequestCtx) {
 	}
 	at, err := coupon.ParseInstant(string(ctx.QueryArgs().Peek("at")))
 	if err != nil {
-		o.fail(ctx, wire.KeyInvalidQueryParams, "at must say what time it is, such as 2026-11-24T09:00:00Z")
+		o.fail(ctx, wire.KeyInvalidQueryParams, "at must be the current time, such as 2026-11-24T09:00:00Z")
 		return
 	}
 	status, err := o.engine.AcceptClock(wire.Time(at))

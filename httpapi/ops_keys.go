@@ -55,7 +55,7 @@ func (o *Ops) accessKey(ctx *fasthttp.RequestCtx) {
 		key, err = o.engine.OperatorKey(o.base, req)
 	}
 	if err == nil {
-		o.log.Info("an operator made an access key", "key", key.ID, "role", key.Role)
+		o.log.Info("an operator created an API key", "key", key.ID, "role", key.Role)
 	}
 	o.done(ctx, key, err)
 }

@@ -127,7 +127,7 @@ func TestOperations(t *testing.T) {
 	// A balancer that takes all full nodes out answers nobody.
 	engine.refuses = "The disk is almost full"
 	f("GET", "/readyz", 200, "ok\n")
-	f("GET", "/readyz?verbose", 200, "ok\n- changes are refused, redemptions too: The disk is almost full\n")
+	f("GET", "/readyz?verbose", 200, "ok\n- writes are rejected, including redemptions: The disk is almost full\n")
 
 	engine.refuses, engine.backup = "", &scrip.KeptBackup{Warnings: &[]string{"it belongs to another cluster"}}
 	f("GET", "/readyz?verbose", 200, "ok\n- the backup is at risk: it belongs to another cluster\n")
@@ -176,8 +176,8 @@ func TestClockOverOperations(t *testing.T) {
 	f("GET", "", 200, "", `"refused":true`)
 	f("HEAD", "", 200, "", "")
 	f("POST", "?at=2026-11-24T09:00:00Z", 200, "AcceptClock 2026-11-24T09:00:00.000Z", `"accepted":true`)
-	f("POST", "?at=now", 400, "", "what time it is")
-	f("POST", "", 400, "", "what time it is")
+	f("POST", "?at=now", 400, "", "the current time")
+	f("POST", "", 400, "", "the current time")
 	f("DELETE", "?at=2026-11-24T09:00:00Z", 405, "", "")
 	f("POST", "?at=2026-11-24T09:00:00Z", 403, "", "", "Origin", "http://evil.example")
 	engine.err = refuse(wire.KeyInvalidQueryParams, "correct the clock")

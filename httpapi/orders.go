@@ -42,7 +42,7 @@ func changeOrder(x *exchange) error {
 		return err
 	}
 	if len(req.Redeemables.Value) > 0 && !x.call.Caller.May(staff.Redeem, staff.Change) { // an empty list only gives back
-		return refuse(wire.KeyForbidden, "Other codes on an order redeem them, which this key or role may not")
+		return refuse(wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
 	}
 	q := x.query()
 	q.unsupported("now")

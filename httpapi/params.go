@@ -40,7 +40,7 @@ func (x *exchange) pathParam(name string) (string, error) {
 		return "", refuse(wire.KeyNotFound, "The id in the path is not percent-encoded properly")
 	}
 	if len(id) > wire.TextBytesMax {
-		return "", refuse(wire.KeyNotFound, "No id is that long")
+		return "", refuse(wire.KeyNotFound, "The ID is too long")
 	}
 	return id, nil // a copy: the router makes one of what it matched (H1)
 }
@@ -65,19 +65,19 @@ func (x *exchange) query() *query {
 	q := &query{args: x.http.QueryArgs(), zone: func() *time.Location { return x.server.engine.Zone(x.call) }}
 	x.asked = q
 	if q.args.Len()-min(len(q.args.PeekMulti(repeated)), wire.FixesMax) > queryParamsMax {
-		q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A query has at most %d parameters", queryParamsMax))
+		q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A query can have at most %d parameters", queryParamsMax))
 		return q
 	}
 	for key, value := range q.args.All() {
 		name := string(key)
 		switch {
 		case len(value) > queryValueBytesMax:
-			q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A parameter has at most %d bytes", queryValueBytesMax))
+			q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A parameter can have at most %d bytes", queryValueBytesMax))
 		case !utf8.Valid(key) || !utf8.Valid(value):
 			q.fail(wire.KeyInvalidQueryParams, "", "The query is not UTF-8")
 		case isFilter(name):
 			if q.err == nil {
-				q.err, q.unread = refuseField(wire.KeyNotSupported, "filters", "There is no list here that could be filtered"), true
+				q.err, q.unread = refuseField(wire.KeyNotSupported, "filters", "This endpoint does not support filters"), true
 			}
 		case nearFilter(name) != "":
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is not known; did you mean "+strconv.Quote(nearFilter(name))+"?")
@@ -112,7 +112,7 @@ func nearFilter(name string) string {
 func (q *query) unsupported(names ...string) {
 	for _, name := range names {
 		if q.args.Has(name) {
-			q.fail(wire.KeyNotSupported, name, "The parameter "+name+" is not built")
+			q.fail(wire.KeyNotSupported, name, "The parameter "+name+" is not supported")
 		}
 	}
 }
@@ -135,7 +135,7 @@ func (q *query) text(name string) string {
 			continue
 		}
 		if value != "" && value != said {
-			q.fail(wire.KeyInvalidQueryParams, other, other+" and "+name+" say different things")
+			q.fail(wire.KeyInvalidQueryParams, other, other+" and "+name+" have conflicting values")
 		}
 		value = said
 		q.read = append(q.read, other)
@@ -176,7 +176,7 @@ func (q *query) ignored() error {
 	for key, value := range q.args.All() {
 		name := string(key)
 		if len(value) > 0 && !slices.Contains(q.read, name) && narrows(name) {
-			return refuseField(wire.KeyInvalidQueryParams, name, "This list cannot be narrowed by "+name+"; use filters, or leave it out")
+			return refuseField(wire.KeyInvalidQueryParams, name, "This list does not support the parameter "+name+"; use filters, or omit it")
 		}
 	}
 	return nil
@@ -219,7 +219,7 @@ func (q *query) oneOf(name string, values ...string) string {
 	if given == "" || slices.Contains(values, given) {
 		return given
 	}
-	hint := "known are " + strings.Join(values, ", ")
+	hint := "valid values: " + strings.Join(values, ", ")
 	if near := wire.Nearest(given, values); near != "" {
 		hint = "did you mean " + strconv.Quote(near) + "?"
 	}
@@ -246,7 +246,7 @@ func (q *query) instant(name string) wire.Time {
 	// offset.
 	t, err := wire.ParseDay(strings.ReplaceAll(given, " ", "+"))
 	if err != nil {
-		q.fail(wire.KeyInvalidQueryParams, name, name+" must be an instant like 2026-01-31T12:00:00Z or a date")
+		q.fail(wire.KeyInvalidQueryParams, name, name+" must be a date or a timestamp like 2026-01-31T12:00:00Z")
 		return 0
 	}
 	if t.IsDay() {
@@ -264,7 +264,7 @@ func (q *query) created() (after, before wire.Time) {
 // and again.
 func (q *query) byCursor() {
 	if !q.isFirstPage() {
-		q.fail(wire.KeyInvalidQueryParams, "page", "This list has no numbers of pages: go on with cursor, the next_cursor of the page before")
+		q.fail(wire.KeyInvalidQueryParams, "page", "This list does not support page. Set cursor to the next_cursor of the previous response")
 	}
 }
 
@@ -303,7 +303,7 @@ func (q *query) page(fields ...string) engine.Page {
 	hasPage := q.args.Has("page")
 	if p.Cursor != "" {
 		if hasPage {
-			q.fail(wire.KeyInvalidQueryParams, "page", "page and cursor exclude each other")
+			q.fail(wire.KeyInvalidQueryParams, "page", "page cannot be combined with cursor")
 		}
 		return p
 	}

@@ -79,7 +79,7 @@ func (x *exchange) authenticateCustomer() error {
 		caller, ok = x.server.engine.PortalCaller(token)
 	}
 	if !ok {
-		return refuse(wire.KeyUnauthorized, "")
+		return refuse(wire.KeyUnauthorized, "You are not signed in")
 	}
 	x.call.Caller, x.shopper = caller, engine.Shopper{Network: x.network()}
 	return nil

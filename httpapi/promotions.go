@@ -83,7 +83,7 @@ func validateTier(x *exchange) error {
 		return err
 	}
 	if req.Session != nil {
-		return refuseField(wire.KeyNotSupported, "session", "session is not carried out here: POST /v1/validations reserves a tier")
+		return refuseField(wire.KeyNotSupported, "session", "session is not supported here: use POST /v1/validations to reserve a tier")
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err

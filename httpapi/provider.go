@@ -80,7 +80,7 @@ func beginProvider(x *exchange) error {
 	}
 	p := x.server.provider.Load()
 	if p == nil {
-		return refuse(wire.KeyNotSupported, "This server has no identity provider: people sign in with a password")
+		return refuse(wire.KeyNotSupported, "Single sign-on is not configured: sign in with a password")
 	}
 	_, config, err := p.config(oidc.ClientContext(x.ctx, p.client))
 	if err != nil {
@@ -98,7 +98,7 @@ func enterByProvider(x *exchange) error {
 		x.setCookie(cookieProvider, "", 0) // it opens once
 		p := x.server.provider.Load()
 		if p == nil || len(kept) != 3 || subtle.ConstantTimeCompare([]byte(kept[0]), []byte(req.State)) != 1 {
-			return nil, refuse(wire.KeyUnauthorized, "Nobody has begun to sign in from this browser, or too long ago: begin again")
+			return nil, refuse(wire.KeyUnauthorized, "The sign-in expired or was started in another browser: sign in again")
 		}
 		who, err := p.identify(ctx, req.Code, kept[1], kept[2])
 		if err != nil {
@@ -113,8 +113,8 @@ func enterByProvider(x *exchange) error {
 
 // providerFailed tells an operator what went wrong, and whoever signs in to try again.
 func (x *exchange) providerFailed(p *provider, err error) error {
-	x.server.log.Warn("the identity provider lets nobody in", "issuer", p.Issuer, "error", err)
-	return refuse(wire.KeyUnavailable, "The identity provider does not answer as it should; the log of the server says why")
+	x.server.log.Warn("single sign-on failed", "issuer", p.Issuer, "error", err)
+	return refuse(wire.KeyUnavailable, "The identity provider returned an unexpected response; see the server log")
 }
 
 // identify redeems the code of the provider, and reads who has signed in there.
@@ -134,7 +134,7 @@ func (p *provider) identify(ctx context.Context, code, nonce, verifier string) (
 		return nil, err
 	}
 	if subtle.ConstantTimeCompare([]byte(id.Nonce), []byte(nonce)) != 1 {
-		return nil, refuse(wire.KeyUnauthorized, "The answer of the provider is for another sign-in: begin again")
+		return nil, refuse(wire.KeyUnauthorized, "The identity provider's response belongs to another sign-in: sign in again")
 	}
 	claims := map[string]any{}
 	if err := id.Claims(&claims); err != nil {
@@ -163,7 +163,7 @@ func addUserInfo(ctx context.Context, known *oidc.Provider, token *oauth2.Token,
 		return err
 	}
 	if info.Subject != subject {
-		return errors.New("the userinfo endpoint speaks of somebody else than the ID token")
+		return errors.New("the userinfo subject does not match the ID token")
 	}
 	more := map[string]any{}
 	if err := info.Claims(&more); err != nil {
@@ -202,10 +202,10 @@ func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
 	email, _ := claims["email"].(string)
 	name, _ := claims["name"].(string)
 	if email == "" || !verified(claims["email_verified"]) {
-		return nil, refuse(wire.KeyForbidden, "The identity provider tells no e-mail address that it has verified")
+		return nil, refuse(wire.KeyForbidden, "The identity provider returned no verified email address")
 	}
 	if tooManyGroups(claims, p.GroupsClaim) {
-		return nil, refuse(wire.KeyForbidden, "You are in so many groups that the identity provider names none: let it send only those that are assigned to Scrip")
+		return nil, refuse(wire.KeyForbidden, "The identity provider omitted your groups because there are too many: configure it to send only groups assigned to Scrip")
 	}
 	role := staff.Role(0)
 	groups, several := claims[p.GroupsClaim].([]any)
@@ -219,7 +219,7 @@ func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
 		}
 	}
 	if role == 0 {
-		return nil, refuse(wire.KeyForbidden, "None of your groups has a role here: ask who runs the server")
+		return nil, refuse(wire.KeyForbidden, "None of your groups is mapped to a role: contact your administrator")
 	}
 	return &engine.Identity{Email: email, Name: name, Role: role}, nil
 }

@@ -57,7 +57,7 @@ func TestSignInByProvider(t *testing.T) {
 	f(mia("email_verified", "true"), "good", nil, 200, "EnterStaff mia@shop.example Mia support")
 	f(mia("groups", "shop"), "good", nil, 200, "EnterStaff mia@shop.example Mia till")
 	many := f(mia("groups", nil, "_claim_names", map[string]any{"groups": "src1"}, "_claim_sources", map[string]any{"src1": map[string]any{"endpoint": "https://graph.example/groups"}}), "good", nil, 403, "") // Entra ID, beyond 200
-	if !strings.Contains(many, "so many groups") {
+	if !strings.Contains(many, "omitted your groups") {
 		t.Errorf("who is in too many groups is told %s", many)
 	}
 	f(mia("groups", []string{"others"}), "good", nil, 403, "")

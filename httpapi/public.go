@@ -36,7 +36,7 @@ func (x *exchange) authenticatePublic() error {
 	sameSite := len(origin) == 0 && bytes.Equal(h.Peek("Sec-Fetch-Site"), []byte("same-origin")) // then browsers name none
 	if !sameSite && !x.server.engine.OriginAllowed(caller.Project, origin) {
 		x.server.engine.Denied(nil, caller)
-		return refuseField(wire.KeyForbidden, fasthttp.HeaderOrigin, "The project does not name this origin for its public keys")
+		return refuseField(wire.KeyForbidden, fasthttp.HeaderOrigin, "This origin is not allowed for the project's public keys")
 	}
 	x.call.Caller = caller
 	x.shopper = engine.Shopper{Token: string(h.Peek(headerCustomerToken)), Network: x.network()}

@@ -46,7 +46,7 @@ func publicTiers(x *exchange) error {
 	q := x.query() // filters would tell what the answer leaves out
 	page := q.publicPage("updated_at")
 	if q.oneOf("is_available", "true", "false") == "false" {
-		q.fail(wire.KeyInvalidQueryParams, "is_available", "Public keys see the tiers that are available")
+		q.fail(wire.KeyInvalidQueryParams, "is_available", "Public keys can only list available tiers")
 	}
 	if q.err != nil {
 		return q.err

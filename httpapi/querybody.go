@@ -42,7 +42,7 @@ func (x *exchange) queryBody() (code string, body []byte, err error) {
 			path = append(path, strings.Split(strings.TrimSuffix(rest, "]"), "][")...)
 		}
 		if len(path) > queryDepthMax || !putField(root, path, value) {
-			return "", nil, refuseField(wire.KeyInvalidQueryParams, key, key+" does not fit to the other parameters")
+			return "", nil, refuseField(wire.KeyInvalidQueryParams, key, key+" conflicts with the other parameters")
 		}
 	}
 	x.code = code

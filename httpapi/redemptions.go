@@ -188,7 +188,7 @@ func refuseSimulation(x *exchange) error {
 	}
 	q := x.query()
 	if q.oneOf("dry", "true", "false") == "true" {
-		return refuseField(wire.KeyNotSupported, "dry", "is for single redemptions, returns and validations")
+		return refuseField(wire.KeyNotSupported, "dry", "is only supported for single redemptions, returns and validations")
 	}
 	return q.err
 }
@@ -232,7 +232,7 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 		return "", nil, err
 	}
 	if x.http.QueryArgs().Has("amount") { // else all would be given back
-		return "", nil, refuseField(wire.KeyInvalidRollbackParams, "amount", "amount belongs into the body, not into the address")
+		return "", nil, refuseField(wire.KeyInvalidRollbackParams, "amount", "amount must be sent in the body, not in the URL")
 	}
 	req = new(wire.RollbackRequest)
 	if err := req.Decode(x.body); err != nil {

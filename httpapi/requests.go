@@ -75,7 +75,7 @@ func (x *exchange) handleOrAsk() error {
 func (s *Server) Repeat(ctx context.Context, c engine.Call, again *engine.Repeat) (id string, err error) {
 	line := s.repeated[again.Route]
 	if line == nil {
-		return "", refuse(wire.KeyNotSupported, "This version has no "+again.Route)
+		return "", refuse(wire.KeyNotSupported, "This version does not support "+again.Route)
 	}
 	http := s.deputyRequest(line, []byte(again.Body))
 	http.URI().SetQueryString(again.Query)

@@ -285,9 +285,9 @@ func TestReleasesTakeTwo(t *testing.T) {
 	n.want(403, "olga", put, "/v1/project", `{"releases":null}`)
 	his := n.asks("ravi", post, "/v1/campaigns/{DRAFT}/enable", ``)
 	n.want(200, "olga", put, "/staff/v1/members/{ravi}", `{"disabled":true}`)
-	n.has(n.want(200, "olga", get, his, ""), `"status":"failed"`, `"may_decide":false`, "no access any more")
-	n.has(n.want(409, "olga", post, his+"/release", ""), "no access any more")
-	n.has(n.want(403, "olga", post, "/v1/campaigns/{DRAFT}/enable", ``, wire.HeaderAsk, "x"), "Nobody else")
+	n.has(n.want(200, "olga", get, his, ""), `"status":"failed"`, `"may_decide":false`, "no longer has access")
+	n.has(n.want(409, "olga", post, his+"/release", ""), "no longer has access")
+	n.has(n.want(403, "olga", post, "/v1/campaigns/{DRAFT}/enable", ``, wire.HeaderAsk, "x"), "No approver")
 	n.has(n.want(200, "olga", put, "/v1/project", `{"releases":null}`), `"campaigns":false`, `"card_above":null`)
 	n.has(n.want(400, "olga", put, "/v1/project", `{"releases":{"campaigns":true}}`), "two owners or admins")
 	n.want(200, "olga", post, "/v1/campaigns/{DRAFT}/enable", ``)
@@ -300,7 +300,7 @@ func TestARequestCountsTheCodesOfItsFile(t *testing.T) {
 	n.keep("FILE", "ivo", post, "/v1/requests", `{"campaign_id":"Runs","keep_codes":true}`)
 	n.want(200, "olga", post, "/v1/publications", `{"customer":{"source_id":"ann"},"voucher":{"code":"RUNS-0002"}}`)
 	n.has(n.want(200, "olga", post, "/v1/requests/{FILE}/release", ""), `"codes_count":3`, `"status":"done"`)
-	n.has(n.want(400, "olga", post, "/v1/requests/{LIST}/release", ""), "No code of the campaign is free")
+	n.has(n.want(400, "olga", post, "/v1/requests/{LIST}/release", ""), "The campaign has no unassigned codes")
 	n.has(n.want(200, "olga", get, "/v1/requests/{LIST}", ""), `"status":"waiting"`)
 }
 
@@ -323,7 +323,7 @@ func TestAFileGoesFromHandToHand(t *testing.T) {
 	n.want(403, "olga", get, "/v1/requests/{FILE}/file", "")
 	n.want(404, "sue", get, "/v1/requests/{FILE}/file", "")
 	n.has(n.want(200, "ivo", get, "/v1/campaigns/Runs/kept-codes", ""), `"free_count":0`, `"kept_count":3`, `"taken_count":1`, "Posters")
-	n.has(n.want(400, "sue", post, "/v1/publications", `{"customer":{"source_id":"bob"},"campaign":{"name":"Runs"}}`), "kept for a file")
+	n.has(n.want(400, "sue", post, "/v1/publications", `{"customer":{"source_id":"bob"},"campaign":{"name":"Runs"}}`), "reserved for an export")
 }
 
 // Without it a sale stays paused: the release of its change has outdated the request to go on, and nobody is asked any more.

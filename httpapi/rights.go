@@ -27,16 +27,16 @@ func (x *exchange) admitLimited() error {
 	if c.Bound {
 		if addr := x.client(); !x.server.engine.OpensFrom(*c, addr) {
 			x.server.engine.Denied(nil, *c)
-			from := "an address that the proxy does not tell"
+			from := "an address that the proxy did not forward"
 			if addr.IsValid() {
 				from = addr.String()
 			}
-			return refuse(wire.KeyForbidden, "The key does not open from "+from)
+			return refuse(wire.KeyForbidden, "The key is not allowed from "+from)
 		}
 	}
 	if !c.Limits.May(x.route.area, x.route.right()) {
 		x.server.engine.Denied(nil, *c)
-		return refuse(wire.KeyForbidden, "The key does not allow this: it needs the scope "+x.route.area.String())
+		return refuse(wire.KeyForbidden, "The API key requires the scope "+x.route.area.String())
 	}
 	redeems := c.May(staff.Redeem, staff.Change)
 	if c.Limits == 0 || redeems && (x.route.right() != staff.Read || x.route.area == staff.Try) {
@@ -70,11 +70,11 @@ func (x *exchange) mayUndo(redemption string) error {
 	case r.Redemption == nil || r.Redemption.Status != wire.StatusSucceeded:
 		return nil
 	case time.Since(time.UnixMilli(int64(r.Redemption.Date))) >= tillUndoes:
-		return refuse(wire.KeyForbidden, "It was redeemed more than two minutes ago: support rolls it back")
+		return refuse(wire.KeyForbidden, "It was redeemed more than two minutes ago: ask support to roll it back")
 	}
 	own, err := x.server.engine.StaffSession(x.ctx, x.call)
 	if err == nil && r.Redemption.Channel.ID != own.Member.ID {
-		err = refuse(wire.KeyForbidden, "Somebody else redeemed it: support rolls it back")
+		err = refuse(wire.KeyForbidden, "Another user redeemed it: ask support to roll it back")
 	}
 	return err
 }
@@ -84,7 +84,7 @@ func (x *exchange) mayReserve(req *wire.RedeemRequest) error {
 	if req.Session == nil || x.call.Caller.May(staff.Redeem, staff.Change) {
 		return nil
 	}
-	return refuseField(wire.KeyForbidden, "session", x.who()+" tries codes, and reserves none")
+	return refuseField(wire.KeyForbidden, "session", x.who()+" can validate codes but not reserve them")
 }
 
 // mayHandOut refuses a code that somebody picked: it could be anybody's. The engine refuses cards.
@@ -92,5 +92,5 @@ func (x *exchange) mayHandOut(req *wire.PublicationCreate) error {
 	if req.Voucher == nil || x.call.Caller.May(staff.Codes, staff.Change) {
 		return nil
 	}
-	return refuseField(wire.KeyForbidden, "voucher", x.who()+" hands out codes of a campaign, and picks none")
+	return refuseField(wire.KeyForbidden, "voucher", x.who()+" can assign codes from a campaign but not choose a specific code")
 }

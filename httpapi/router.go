@@ -59,7 +59,7 @@ func (s *Server) router() fasthttp.RequestHandler {
 		if bytes.HasPrefix(x.http.Request.URI().PathOriginal(), []byte("/management/")) {
 			return notFound(x) // Voucherify has more methods there
 		}
-		return refuse(wire.KeyMethodNotAllowed, "Allowed are "+string(x.http.Response.Header.Peek(fasthttp.HeaderAllow)))
+		return refuse(wire.KeyMethodNotAllowed, "Allowed methods: "+string(x.http.Response.Header.Peek(fasthttp.HeaderAllow)))
 	})
 	r.GlobalOPTIONS = s.serveOther(other, (*exchange).noContent)
 	return s.crossOrigin(normalizePath(r.Handler, s.serveOther(other, emptySegment)))
@@ -106,7 +106,7 @@ func normalizePath(next, missing fasthttp.RequestHandler) fasthttp.RequestHandle
 
 // emptySegment answers a path with an empty segment.
 func emptySegment(*exchange) error {
-	return refuse(wire.KeyNotFound, "A part of the path is empty, where a code, an id or a name belongs")
+	return refuse(wire.KeyNotFound, "The path has an empty segment where a code, ID or name is expected")
 }
 
 // withoutSlashes returns path without the slashes that mean nothing. It takes the path as it

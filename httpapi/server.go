@@ -145,7 +145,7 @@ func New(c Config) (*Server, error) {
 	s.contexts = requestContexts{base: s.base, timeout: limits.RequestTimeout}
 	s.http = s.newHTTP()
 	if fit := machine.Connections(machine.Descriptors()); fit > 0 && fit < connectionsMax {
-		s.log.Info("connections are bounded by the descriptors that the process may have open (ulimit -n)", "connections", limits.Connections)
+		s.log.Info("connections are limited by the maximum number of file descriptors (ulimit -n)", "connections", limits.Connections)
 	}
 	return s, nil
 }
@@ -258,7 +258,7 @@ func (s *Server) refuseConn(conn net.Conn, of string) {
 
 func (s *Server) logTooMany(conn net.Conn, of string) {
 	if left, due := s.logLimit.Due("connections", time.Now()); due {
-		s.log.Warn("too many connections: new ones are refused", "of", of, "client", clientOf(conn).String(), "times", left+1,
+		s.log.Warn("too many connections: rejecting new ones", "of", of, "client", clientOf(conn).String(), "times", left+1,
 			"most", s.limits.Connections, "most_of_one_client", s.limits.ConnectionsPerIP)
 	}
 }

@@ -101,7 +101,7 @@ func fromOwnPage(h *fasthttp.RequestHeader) bool {
 // admitStaff asks what somebody may do who has signed in.
 func (x *exchange) admitStaff(caller engine.Caller) error {
 	if caller.Staff == 0 {
-		return refuse(wire.KeyForbidden, "This is for people who have signed in, and not for keys")
+		return refuse(wire.KeyForbidden, "This requires a signed-in user, not an API key")
 	}
 	if x.route.access != accessStaff && !caller.Staff.May(x.route.area, x.route.right()) {
 		return refuse(wire.KeyForbidden, "The role "+caller.Staff.String()+" does not allow this")
@@ -162,7 +162,7 @@ func enter[T any](x *exchange, prove func(context.Context, engine.Call, engine.V
 // onOwnPage refuses what a page of another site asks.
 func (x *exchange) onOwnPage() error {
 	if !fromOwnPage(&x.http.Request.Header) {
-		return refuseField(wire.KeyForbidden, headerStaff, headerStaff+" is missing: people sign in on a page of this server")
+		return refuseField(wire.KeyForbidden, headerStaff, headerStaff+" is missing: sign in through this server's console")
 	}
 	return nil
 }

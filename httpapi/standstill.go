@@ -118,7 +118,7 @@ func (x *exchange) isDue() error {
 	case waited < stillMin:
 		return nil
 	case gone, waited >= s.limits.RequestTimeout:
-		return refuse(wire.KeyUnavailable, fmt.Sprintf("The request waited for %.1f s until the server could read it, and was not begun", waited.Seconds()))
+		return refuse(wire.KeyUnavailable, fmt.Sprintf("The request was queued for %.1f s and was not processed", waited.Seconds()))
 	}
 	x.ctx = s.contexts.until(x.started.Add(s.limits.RequestTimeout - waited))
 	return nil

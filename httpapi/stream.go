@@ -142,7 +142,7 @@ func (st *stream) run(w *bufio.Writer, write func(*stream, *bufio.Writer) error)
 	switch {
 	case whole || errors.Is(err, context.Canceled):
 	case st.gone: // most streams of events end so; other errors followed from it
-		s.log.Debug("the client of a stream is gone", "request_id", st.call.RequestID, "route", st.route, "error", err)
+		s.log.Debug("stream client disconnected", "request_id", st.call.RequestID, "route", st.route, "error", err)
 	default:
 		s.log.Warn("stream ended early", "request_id", st.call.RequestID, "route", st.route, "error", err)
 	}

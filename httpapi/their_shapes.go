@@ -55,7 +55,7 @@ func (x *exchange) shapeAsTheirs() {
 	}
 	body, err := reshaped(res.Body(), change)
 	if err != nil { // the usual form says the same
-		x.server.log.Error("an answer could not be reshaped", "route", x.route.name, "error", err)
+		x.server.log.Error("failed to convert a response", "route", x.route.name, "error", err)
 		return
 	}
 	res.Header.Set(headerDefaults, wire.DefaultsVoucherify)

@@ -41,7 +41,7 @@ func (s *Server) serveTLSConn(conn net.Conn, c *tls.Config) {
 	ctx, cancel := context.WithTimeout(s.base, s.limits.ReadTimeout)
 	defer cancel()
 	if err := secure.HandshakeContext(ctx); err != nil {
-		s.log.Debug("no TLS with a client", "client", clientOf(below).String(), "error", err)
+		s.log.Debug("TLS handshake failed", "client", clientOf(below).String(), "error", err)
 		answerPlain(err)
 		_ = below.Close() // whatever was wrong with it was logged
 		return

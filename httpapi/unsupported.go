@@ -49,7 +49,7 @@ func notFound(x *exchange) error {
 // notServed says that Voucherify has the path and Scrip has not, which is more than not_found
 // says.
 func notServed(path string) *wire.Error {
-	e := refuse(wire.KeyNotSupported, "This server does not serve "+path+"; docs/reference/voucherify.md lists what it does")
+	e := refuse(wire.KeyNotSupported, "This server does not serve "+path+"; see docs/reference/voucherify.md for supported endpoints")
 	e.Code = fasthttp.StatusNotFound
 	return e
 }

@@ -58,7 +58,7 @@ func (x *exchange) importFile(req *engine.ImportRequest) error {
 	err := x.takeFile(func(file io.Reader) (err error) {
 		if req.Name = x.fileName; x.campaignPart != nil {
 			if req.Campaign != "" {
-				return refuseField(wire.KeyInvalidPayload, "campaign", "The path names the campaign already")
+				return refuseField(wire.KeyInvalidPayload, "campaign", "The path already specifies the campaign")
 			}
 			req.Create = new(wire.CampaignCreate)
 			if err := wire.Decode(x.campaignPart, req.Create); err != nil {

@@ -55,7 +55,7 @@ func testRule(x *exchange) error {
 		return err
 	}
 	if (len(req.Rules) > 0 || req.Last.Or(0) > 0) && !x.call.Caller.May(staff.Offers, staff.Read) {
-		return refuse(wire.KeyForbidden, x.who()+" tries rules as they are, on orders that it sends") // others would be questions about customers
+		return refuse(wire.KeyForbidden, x.who()+" can only test saved rules, on orders sent in the request") // others would be questions about customers
 	}
 	return x.answer(x.server.engine.TestValidationRule(x.ctx, x.call, id, req))
 }

@@ -162,7 +162,7 @@ var errNotThatFile = errors.New("the file is not the one that was backed up")
 
 func restoreFile(fs vfs.FS, from, dir string, f SpoolFile) (err error) {
 	if ordinal, isRejects := rejectsOrdinal(f.Name); !spoolName(f.Name) && !(isRejects && RejectsName(ordinal) == f.Name) {
-		return errors.New("no name of a spooled file")
+		return errors.New("invalid spool file name")
 	}
 	src, err := fs.Open(fs.PathJoin(from, f.Name), vfs.SequentialReadsOption)
 	if err != nil {

@@ -98,7 +98,7 @@ func (f *campaignsFound) add(row *wire.VoucherImport) {
 // add compares a code with those before it. buf is memory to write into.
 func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 	if row.CampaignText != "" && c.Text != "" && row.CampaignText != c.Text {
-		c.Wrong = "it is said in two ways, the second time with the code " + row.Code
+		c.Wrong = "its terms are defined twice, and differ at the code " + row.Code
 	}
 	c.Text = cmp.Or(c.Text, row.CampaignText)
 	if c.Codes++; c.Codes == 1 {
@@ -145,7 +145,7 @@ func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 	case *kind == "":
 		*kind = one.Type
 	case one.Type != "" && one.Type != *kind:
-		c.Wrong = "its codes are " + *kind + ", and " + row.Code + " is a " + one.Type
+		c.Wrong = "its codes are " + *kind + ", but " + row.Code + " is a " + one.Type
 	}
 	return c.vote(&one, buf)
 }

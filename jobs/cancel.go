@@ -11,7 +11,7 @@ import (
 // done is listed as rows that failed are. So J1 holds, and nothing is half done.
 
 // cancelled ends such a job as failed: who waits for one knows no other end.
-func cancelled() error { return failf(wire.KeyJobCancelled, "what was done before stays") }
+func cancelled() error { return failf(wire.KeyJobCancelled, "completed work is kept") }
 
 // isCancelled reports that nothing more of the job may begin. It stays true.
 func (w *work) isCancelled() bool {

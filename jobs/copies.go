@@ -46,7 +46,7 @@ func (s Standing) Less(other Standing) bool {
 }
 
 // errNewerRun: somebody else goes on with the job.
-var errNewerRun = errors.New("jobs: another node has begun with the job since")
+var errNewerRun = errors.New("jobs: another node has taken over the job")
 
 // copied is what the spool knows of a file that it takes from another node.
 type copied struct {
@@ -88,7 +88,7 @@ func (r *Runner) Standing(name string, run uint64) (s Standing, err error) {
 
 func (r *Runner) standing(name string) (s Standing, err error) {
 	if _, isRejects := rejectsOrdinal(name); !spoolName(name) && !isRejects {
-		return s, fmt.Errorf("jobs: %q is no name of a spooled file", name)
+		return s, fmt.Errorf("jobs: invalid spool file name %q", name)
 	}
 	info, err := r.cfg.FS.Stat(r.path(name))
 	if errors.Is(err, os.ErrNotExist) {
@@ -209,7 +209,7 @@ func (c *counted) Write(b []byte) (int, error) {
 // ended syncs the file, if all has come.
 func (c *counted) ended(f vfs.File, want int64) error {
 	if c.n != want {
-		return fmt.Errorf("%d bytes came, not %d", c.n, want)
+		return fmt.Errorf("received %d bytes, expected %d", c.n, want)
 	}
 	return f.Sync()
 }
@@ -217,7 +217,7 @@ func (c *counted) ended(f vfs.File, want int64) error {
 // Forget removes an upload whose job is over on another node.
 func (r *Runner) Forget(name string) error {
 	if !spoolName(name) {
-		return fmt.Errorf("jobs: %q is no name of an upload", name)
+		return fmt.Errorf("jobs: invalid upload name %q", name)
 	}
 	r.remove(name)
 	return nil

@@ -29,7 +29,7 @@ func (r *Runner) untilRoom(ctx context.Context, job *catalog.Job) (*work, error)
 		r.met.retries.Inc()
 		r.waits.Store(job.ID, noRoom())
 		if left, due := r.repeated.Due(job.ID+"room", time.Now()); due {
-			r.cfg.Logger.Warn("jobs: waiting for space on the disk", "job", job.ID, "error", err, "tried_since_last_line", left)
+			r.cfg.Logger.Warn("jobs: waiting for disk space", "job", job.ID, "error", err, "tried_since_last_line", left)
 		}
 		for again := false; !again; again = w.isCancelled() || r.hasRoom() {
 			if err := pause(ctx, wait); err != nil {
@@ -44,7 +44,7 @@ func (r *Runner) untilRoom(ctx context.Context, job *catalog.Job) (*work, error)
 }
 
 func noRoom() string {
-	e := wire.NewError(wire.KeyDiskFull, "The job goes on when there is space")
+	e := wire.NewError(wire.KeyDiskFull, "The job resumes when disk space is available")
 	return e.Error()
 }
 
@@ -65,6 +65,6 @@ func (r *Runner) listOn(job uint32) (fs vfs.FS, detailed int64) {
 	}
 	return r.cfg.Disk.OnePiece(r.cfg.FS, func() {
 		r.lent.Store(job, true)
-		r.cfg.Logger.Warn("jobs: the disk is full: a job that was cancelled takes some of the reserve to end", "job", job)
+		r.cfg.Logger.Warn("jobs: the disk is full: using reserved space to finish a canceled job", "job", job)
 	}), 0
 }

@@ -196,7 +196,7 @@ func (w *work) patternFull(created, taken int64) error {
 		return nil
 	}
 	return failf(wire.KeyInvalidCodeConfig,
-		"the pattern has no room left: %d codes were made, and %d draws met codes that exist", created, taken)
+		"the pattern is exhausted: %d codes were generated, and %d attempts produced duplicates", created, taken)
 }
 
 // draw returns one code of the pattern that may be issued.
@@ -215,7 +215,7 @@ func (g *generator) draw() (coupon.Code, error) {
 			return coupon.Code{}, failf(wire.KeyInvalidCodeConfig, "%v", err)
 		}
 	}
-	return coupon.Code{}, failf(wire.KeyInvalidCodeConfig, "the pattern makes reserved words only")
+	return coupon.Code{}, failf(wire.KeyInvalidCodeConfig, "the pattern produces only reserved words")
 }
 
 // outcomeKey is the error key of a code that a shard refused.

@@ -59,7 +59,7 @@ func TestGenerateUntilNoRoomIsLeft(t *testing.T) {
 	if f.Status != catalog.JobFailed || f.Created != 64 || f.Failed != 36 || c.issued() != 64 {
 		t.Fatalf("%+v", f)
 	}
-	if !strings.HasPrefix(f.Error, wire.KeyInvalidCodeConfig) || !strings.Contains(f.Error, "64 codes were made") {
+	if !strings.HasPrefix(f.Error, wire.KeyInvalidCodeConfig) || !strings.Contains(f.Error, "64 codes were generated") {
 		t.Errorf("told as %q", f.Error)
 	}
 	if len(f.Failures) != 1 || f.Failures[0].Reason != wire.KeyInvalidCodeConfig {

@@ -27,7 +27,7 @@ func (w *work) importFile(ctx context.Context) error {
 	}
 	w.file = &p
 	if !spoolName(w.job.Spool) {
-		return failf(wire.KeyInternalError, "the job names no spooled file")
+		return failf(wire.KeyInternalError, "the job has no spooled file")
 	}
 	campaign, err := w.campaign()
 	if err != nil {
@@ -49,8 +49,8 @@ func (w *work) importFile(ctx context.Context) error {
 		return err
 	}
 	if w.rejects.cut.isReleased() && !src.readAsFirst(w.rules) {
-		return failf(wire.KeyInternalError, "the release that began the job read some of the file's rows in another way: "+
-			"import what is missing as a file of its own")
+		return failf(wire.KeyInternalError, "the version that started the job parsed some "+
+			"rows differently: import the missing rows as a separate file")
 	}
 	w.report(ctx)
 	began := make([]uint32, len(w.r.turns))
@@ -90,7 +90,7 @@ func (w *work) openRejects(ctx context.Context) error {
 	}
 	c := w.rejects.cut
 	if c.Version != cutVersion && !c.isReleased() || c.Shards != fresh.Shards {
-		return failf(wire.KeyInternalError, "the job was begun by another version: import the file again")
+		return failf(wire.KeyInternalError, "the job was started by another version: import the file again")
 	}
 	return nil
 }
@@ -187,7 +187,7 @@ func (w *work) askAgain(ctx context.Context, s int, c chunk) error {
 		return err
 	}
 	if !reply.Replayed {
-		return failf(wire.KeyInternalError, "a shard has forgotten a chunk that it had applied")
+		return failf(wire.KeyInternalError, "a shard has no record of a chunk that it applied")
 	}
 	var sent []placed
 	for _, p := range c.rows {
@@ -279,7 +279,7 @@ func (w *work) listed(ctx context.Context) error {
 func (w *work) refused(sent []placed, rows []shard.FailedRow) error {
 	for _, f := range rows {
 		if int(f.Row) >= len(sent) {
-			return failf(wire.KeyInternalError, "a shard refused row %d of a chunk of %d", f.Row+1, len(sent))
+			return failf(wire.KeyInternalError, "a shard rejected row %d of a chunk of %d", f.Row+1, len(sent))
 		}
 		p := sent[f.Row]
 		err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: outcomeKey(f.Outcome), Details: inLine(p.line, f.Outcome.Message()), Sent: true})

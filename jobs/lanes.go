@@ -110,13 +110,13 @@ func chunkRefused(o coupon.Outcome) error {
 	case coupon.CapacityExceeded:
 		return failf(wire.KeyCapacity, "a shard is full")
 	case coupon.ResourceNotFound:
-		return failf(wire.KeyResourceNotFound, "a shard does not know the campaign")
+		return failf(wire.KeyResourceNotFound, "the campaign is missing on a shard")
 	case coupon.Reevaluate:
-		return failf(wire.KeyInternalError, "a shard does not know the chunk before this one")
+		return failf(wire.KeyInternalError, "the previous chunk is missing on a shard")
 	case coupon.TooLate, coupon.Stale, coupon.LookAgain:
 		return temporary(o)
 	}
-	return failf(wire.KeyInternalError, "a shard refused a chunk: %v", o)
+	return failf(wire.KeyInternalError, "a shard rejected a chunk: %v", o)
 }
 
 // temporary is an outcome that another attempt can change.

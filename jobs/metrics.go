@@ -45,7 +45,7 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 		rowsFailed: prometheus.NewCounter(counter("rows_failed_total", "Rows of imports that failed.")),
 		retries:    prometheus.NewCounter(counter("retries_total", "Retries of jobs after temporary errors.")),
 		chunkSeconds: prometheus.NewHistogram(prometheus.HistogramOpts{
-			Namespace: "scrip", Subsystem: "jobs", Name: "chunk_seconds", Help: "Seconds of issuing one chunk.", Buckets: chunkBuckets}),
+			Namespace: "scrip", Subsystem: "jobs", Name: "chunk_seconds", Help: "Seconds taken to issue one chunk.", Buckets: chunkBuckets}),
 	}
 	// A series that begins with its first event has no rate before the second.
 	for _, kind := range []string{kindGenerate, kindImport} {

@@ -59,7 +59,7 @@ func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*trans
 	case from.Refused() != "":
 		return nil, failf(wire.KeyInvalidPayload, "%s: %s", from.Title(), from.Refused())
 	case from.Bare() && how.Type == "":
-		return nil, failf(wire.KeyInvalidPayload, "%s: the file does not say what its codes give. Name a campaign that gives the same, with --campaign", from.Title())
+		return nil, failf(wire.KeyInvalidPayload, "%s: the file has no discount values. Choose a campaign with the same discount using --campaign", from.Title())
 	}
 	if how.Legacy {
 		from = from.KeepingPersons()
@@ -140,6 +140,6 @@ func (t *translated) tell(r *wire.ImportReport) {
 		if l.Rows > 1 {
 			codes = fmt.Sprintf("%s and %d more", l.Code, l.Rows-1)
 		}
-		r.Refused = append(r.Refused, fmt.Sprintf("%s cannot be carried over (%s): %s. To import the codes without it, say --drop %s", l.Column, codes, l.Reason, wire.ShellWord(l.Column)))
+		r.Refused = append(r.Refused, fmt.Sprintf("%s cannot be carried over (%s): %s. To import the codes without it, use --drop %s", l.Column, codes, l.Reason, wire.ShellWord(l.Column)))
 	}
 }

@@ -225,7 +225,7 @@ func TestAnImportOfAReleaseGoesOn(t *testing.T) {
 		r = c.runner(vfs.NewMem(), asReleased)
 		c.importJob(r, FormatCSV, csvOf(append(rows, `LAST,"never closed`)...))
 		r.Wake()
-		if f := c.finish(); f.Status != catalog.JobFailed || f.Created != 0 || !strings.Contains(f.Error, "in another way") {
+		if f := c.finish(); f.Status != catalog.JobFailed || f.Created != 0 || !strings.Contains(f.Error, "differently") {
 			t.Errorf("%s, with a row that cannot be read: %+v", release, f)
 		}
 		r.Close()

@@ -50,7 +50,7 @@ func (w *work) openRows(ctx context.Context) (src *source, rows int64, err error
 		return nil, 0, err
 	}
 	if !spoolName(w.job.Spool) {
-		return nil, 0, failf(wire.KeyInternalError, "the job names no spooled file")
+		return nil, 0, failf(wire.KeyInternalError, "the job has no spooled file")
 	}
 	src = &source{ctx: ctx, fs: w.r.cfg.FS, path: w.r.path(w.job.Spool), format: p.Format, how: p.Reading}
 	if err := src.checkDigest(w.job.Digest); err != nil {
@@ -306,7 +306,7 @@ func eachObject(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
 	}
 	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(body, []byte("\ufeff"))))
 	if start, err := d.Token(); err != nil || start != json.Delim('[') {
-		return failf(wire.KeyInvalidPayload, "the body is no list")
+		return failf(wire.KeyInvalidPayload, "the body is not a JSON array")
 	}
 	for d.More() {
 		var object json.RawMessage

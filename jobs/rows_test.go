@@ -71,7 +71,7 @@ func TestRowsOfWhatIsNoList(t *testing.T) {
 	defer r.Close()
 	c.fileJob(r, wire.AsyncProductsUpdate, FormatJSON, `{"source_id":"a"}`)
 	r.Wake()
-	if f := c.finish(); f.Status != catalog.JobFailed || !strings.Contains(f.Error, "no list") {
+	if f := c.finish(); f.Status != catalog.JobFailed || !strings.Contains(f.Error, "not a JSON array") {
 		t.Errorf("%+v", f)
 	}
 }

@@ -251,7 +251,7 @@ func (s *source) readAsFirst(rules coupon.CodeRules) bool {
 			return false
 		}
 	}
-	errOther := errors.New("a row is refused")
+	errOther := errors.New("a row is rejected")
 	return s.each(func(rec record) error {
 		if rec.bad != nil {
 			return errOther

@@ -172,7 +172,7 @@ func (r *Runner) tidy() {
 		ordinal, isRejects := rejectsOrdinal(whole)
 		switch {
 		case !spoolName(whole) && !isRejects:
-			r.cfg.Logger.Warn("jobs: a file that is not ours stands in the spool", "file", name)
+			r.cfg.Logger.Warn("jobs: unexpected file in the spool directory", "file", name)
 		case whole != name,
 			spoolName(name) && !wanted[name],
 			isRejects && r.cfg.Host.Job(ordinal) == nil:

@@ -94,7 +94,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 		talk := questions.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // a list in JSON has no questions
 		talk.Read(p.Reading)
 		if err = s.studyJSON(&p, t, add); len(q.Reading.Fix) > 0 {
-			t.report.Refused = append(t.report.Refused, "corrections are for tables: make them in the list")
+			t.report.Refused = append(t.report.Refused, "corrections are only supported for CSV and spreadsheet files: edit the JSON instead")
 		}
 		TellQuestions(talk, &t.report)
 	} else {
@@ -109,7 +109,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	case t.report.Rows > RowsMax:
 		return nil, ErrTooManyRows
 	case t.campaigns.many:
-		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
+		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows reference more than %d campaigns. To import standalone codes, use --drop campaign", CampaignsNamedMax))
 	}
 	p.Rows, p.Named, p.There = t.report.Rows, len(t.campaigns.all) > 0, t.there
 	p.Corrected, p.File = t.corrected, &wire.ImportedFile{Code: t.firstCode, Differing: t.report.Differing, Losses: lossesForJob(t.report.Losses)}
@@ -248,7 +248,7 @@ func (s *source) studyJSON(p *ImportParams, t *tally, add func(record) error) er
 	}
 	t.begin()
 	if stripeCode.Match(s.body[:min(len(s.body), 4<<10)]) {
-		return failf(wire.KeyInvalidPayload, "this is a list of Stripe's API, which is read as a table: save it as CSV with its fields as columns, such as code, coupon and expires_at")
+		return failf(wire.KeyInvalidPayload, "this is a Stripe API response: convert it to CSV with its fields as columns, such as code, coupon and expires_at")
 	}
 	if bad := wire.CheckUnits(s.body); bad != nil {
 		t.report.Refused = append(t.report.Refused, bad.Error())

@@ -75,9 +75,9 @@ func (t *tally) noteDifferences() {
 	if r.Differing == nil {
 		return
 	}
-	r.Notes = append(r.Notes, fmt.Sprintf("rows that differ from the code that is there, or from an earlier row: %d. An import changes no code", r.Differing.Rows))
+	r.Notes = append(r.Notes, fmt.Sprintf("rows that differ from an existing code or an earlier row: %d. Imports never update existing codes", r.Differing.Rows))
 	for _, d := range r.Differing.First {
-		what := strings.NewReplacer("_", " ", wire.DiffersLimit, "uses in all", wire.DiffersUsed, "times used", wire.DiffersPerCustomer, "uses for each customer").Replace(d.What)
-		r.Notes = append(r.Notes, fmt.Sprintf("%s: %s: %s in this row, and it stays %s", d.Code, what, d.Row, d.Stays))
+		what := strings.NewReplacer("_", " ", wire.DiffersLimit, "usage limit", wire.DiffersUsed, "times used", wire.DiffersPerCustomer, "uses per customer").Replace(d.What)
+		r.Notes = append(r.Notes, fmt.Sprintf("%s: %s: %s in this row, but it remains %s", d.Code, what, d.Row, d.Stays))
 	}
 }

@@ -15,7 +15,7 @@ import (
 // between two rows by it. Then the other one is pointed out.
 
 // struckTwin is said of the row by which a code comes in all the same.
-const struckTwin = "a correction leaves out another row of this code: it comes in by this one"
+const struckTwin = "a correction skips another row with this code, so this row is imported"
 
 // leftOut are the codes of one reading that somebody has left out, by their hashes.
 type leftOut struct {
@@ -92,7 +92,7 @@ func (s *source) findTwins(t *tally, pace func(record) error) (lines []int, err 
 				s.twins = append(s.twins, rec.line)
 			}
 			if len(lines)+len(t.q.Reading.Outdated) > outdatedMax && len(lines) > 0 {
-				return &table.FileError{Message: fmt.Sprintf("more than %d rows repeat a code that is left out: take them out of the file", outdatedMax)}
+				return &table.FileError{Message: fmt.Sprintf("more than %d rows repeat a skipped code: remove them from the file", outdatedMax)}
 			}
 			return pace(rec)
 		})

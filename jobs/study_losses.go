@@ -24,7 +24,7 @@ const (
 )
 
 // notRead is the reason of a loss in a column that no known system has. It quotes no cell, since a job keeps it.
-const notRead = "it may limit the code, and is not read"
+const notRead = "it may restrict the code, but is ignored"
 
 // losing returns what lists the losses of the row that was read last. item is nil for a row that cannot be read.
 func (s *source) losing(t *tally) func(item *wire.VoucherImport) []wire.ImportLost {
@@ -199,6 +199,6 @@ func (t *tally) noteLosses() {
 		if l.Codes > losingNotedMax {
 			codes = append(codes, "…")
 		}
-		t.report.Notes = append(t.report.Notes, fmt.Sprintf("codes that come without %s: %d (%s)", l.Column, l.Codes, strings.Join(codes, ", ")))
+		t.report.Notes = append(t.report.Notes, fmt.Sprintf("codes imported without %s: %d (%s)", l.Column, l.Codes, strings.Join(codes, ", ")))
 	}
 }

@@ -26,26 +26,26 @@ func (t *tally) note() {
 		if t.once > firstRows {
 			which += ", …"
 		}
-		r.Notes = append(r.Notes, fmt.Sprintf("codes without a limit in the file, which can be used once: %d (%s). Write unlimited%s for one that has none", t.once, which, where))
+		r.Notes = append(r.Notes, fmt.Sprintf("codes imported as single-use because the file gives no limit: %d (%s). Write unlimited%s to remove the limit", t.once, which, where))
 	}
 	if isPreset(r.Columns) {
-		r.Notes = append(r.Notes, "the file does not say whether a code works, until when, and how often it can be used and was: all codes are as new ones. If it is an export, "+
-			"from Scrip take the file of scrip export codes; elsewhere choose active, start_date, expiration_date, redemption_quantity, redemption_count, gift_balance and customer_source_id, too")
+		r.Notes = append(r.Notes, "the file has no status, expiration date, usage limit or usage count, so all codes are imported as new. From Scrip, export with scrip export "+
+			"codes; from other systems, include active, start_date, expiration_date, redemption_quantity, redemption_count, gift_balance and customer_source_id")
 	}
 	if r.From != "" && r.Codes == 0 && r.Rejected > 0 && !slices.ContainsFunc(r.Rejects, wasRead) {
-		r.Notes = append(r.Notes, "no row can be read so. If another program has written the file, say --from none")
+		r.Notes = append(r.Notes, "no row matches this format. If the file comes from another system, use --from none")
 	}
 	if t.unlisted > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("more rows to look at than are listed: %d. Read their remarks in the file", t.unlisted))
+		r.Notes = append(r.Notes, fmt.Sprintf("additional rows to review: %d. See their remarks in the file", t.unlisted))
 	}
 	if t.ended > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("codes that have ended already: %d. Nobody can use them", t.ended))
+		r.Notes = append(r.Notes, fmt.Sprintf("codes that have already expired: %d. They cannot be redeemed", t.ended))
 	}
 	if t.fixedPrices > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("codes that set a fixed price: %d. With the first, the order or item costs %s", t.fixedPrices, t.fixedExample))
 	}
 	if t.limitedCards > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("cards with a limit of uses: %d. What is left after the last use cannot be spent", t.limitedCards))
+		r.Notes = append(r.Notes, fmt.Sprintf("cards with a usage limit: %d. Any balance left after the last use cannot be spent", t.limitedCards))
 	}
 	if len(r.Refused) > 0 { // then it is not known what the amounts are
 		return
@@ -57,7 +57,7 @@ func (t *tally) note() {
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(t.money), func(a, b moneyKind) int { return strings.Compare(a.currency, b.currency) }) {
 		if s := t.money[key]; key.of == "gift_cards" && s.live < s.count {
-			r.Notes = append(r.Notes, fmt.Sprintf("gift cards that are neither switched off nor ended: %d, with %s to spend", s.live, wire.Money(s.spendable, key.currency)))
+			r.Notes = append(r.Notes, fmt.Sprintf("active gift cards: %d, with %s to spend", s.live, wire.Money(s.spendable, key.currency)))
 		}
 	}
 }
@@ -66,7 +66,7 @@ func (t *tally) note() {
 func (t *tally) noteSums() {
 	r := &t.report
 	if r.Inactive > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("codes that are switched off: %d", r.Inactive))
+		r.Notes = append(r.Notes, fmt.Sprintf("disabled codes: %d", r.Inactive))
 	}
 	for _, m := range r.Money {
 		text := fmt.Sprintf("%s: %d, from %s to %s", m.Kind(), m.Count, m.Smallest, m.Largest)

@@ -44,7 +44,7 @@ func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, 
 	}
 	s.talk.Insist(s.lost)
 	if len(leftOut) > 0 {
-		t.report.Notes = append(t.report.Notes, "left out, since whoever sees a code would read its PIN: "+strings.Join(leftOut, ", "))
+		t.report.Notes = append(t.report.Notes, "skipped, because anyone who can see a code would see its PIN: "+strings.Join(leftOut, ", "))
 	}
 	TellQuestions(s.talk, &t.report)
 	s.watched.tellExamples(&t.report)
@@ -73,10 +73,10 @@ func TellQuestions(talk *questions.Talk, r *wire.ImportReport) {
 		}
 	}
 	if len(before) > 0 {
-		r.Notes = append(r.Notes, "read by the answers about earlier lists: "+strings.Join(before, ", "))
+		r.Notes = append(r.Notes, "applied saved answers from earlier imports: "+strings.Join(before, ", "))
 	}
 	if wrong := talk.Wrong(); len(wrong) > 0 {
-		r.Refused = slices.Insert(r.Refused, 0, "these answers are for other questions, or no answers at all: "+strings.Join(wrong[:min(len(wrong), firstRows)], ", ")+". A dry run shows those of this file")
+		r.Refused = slices.Insert(r.Refused, 0, "these answers are invalid or belong to other questions: "+strings.Join(wrong[:min(len(wrong), firstRows)], ", ")+". A dry run shows the questions for this file")
 	}
 }
 
@@ -202,7 +202,7 @@ func (s *source) doubtOf(code *wire.VoucherImport, codes *wire.VoucherCSV) strin
 	case rests == "" || !s.talk.Remembered(rests):
 		return codes.Unread(code, s.watched.cells)
 	case rests == wire.QuestionLimit:
-		return "it has no limit by the answer about an earlier list"
+		return "it is unlimited, based on a saved answer"
 	}
-	return "what it gives follows from the answer about an earlier list"
+	return "its value is based on a saved answer"
 }

@@ -65,11 +65,11 @@ func cardDoubt(v *wire.VoucherImport) string {
 	case !limited || !holds:
 		return ""
 	case left <= 0:
-		return "the card has a limit of uses, and none is left: nobody can spend what is on it"
+		return "the card has a usage limit and no uses left, so its balance cannot be spent"
 	case left == 1:
-		return "the card has a limit of uses: after one purchase nobody can spend the rest"
+		return "the card has a usage limit: any balance left after one purchase cannot be spent"
 	default:
-		return fmt.Sprintf("the card has a limit of uses: after %d purchases nobody can spend the rest", left)
+		return fmt.Sprintf("the card has a usage limit: any balance left after %d purchases cannot be spent", left)
 	}
 }
 

@@ -15,8 +15,8 @@ func TestRowsAreRefusedInTheWordsOfTheirFile(t *testing.T) {
 		{"redemption.quantity", "is missing: write null for no limit", "Limit is missing: write unlimited for no limit"},
 		{"expiration_date", "must be after start_date", "Gültig bis must be after Gültig ab"},
 		{"redemption.per_customer", "must be at least 1", "One each must be at least 1"},
-		{"redemption.redeemed_by[0]", "names nobody: give a source_id, an email or a phone", "redeemed_by names nobody: give a source_id, an email or a phone"},
-		{"gift.balance", "would be 7 of 5: say in gift.amount all that the card was ever given", "gift_balance would be 7 of 5: say in gift_amount all that the card was ever given"},
+		{"redemption.redeemed_by[0]", "does not identify a customer: provide a source_id, email or phone", "redeemed_by does not identify a customer: provide a source_id, email or phone"},
+		{"gift.balance", "would be 7 of 5: set gift.amount to the total ever loaded onto the card", "gift_balance would be 7 of 5: set gift_amount to the total ever loaded onto the card"},
 		{"", "The code is there already", "The code is there already"},
 	} {
 		if got := inColumns(&wire.Error{Field: c.field, Details: c.details}, header); got != c.want {

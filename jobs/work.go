@@ -159,7 +159,7 @@ func (w *work) report(ctx context.Context) {
 		return
 	}
 	if err := w.r.cfg.Host.Progress(ctx, w.progress()); err != nil && ctx.Err() == nil {
-		w.r.cfg.Logger.Warn("jobs: progress was not told", "job", w.job.ID, "error", err)
+		w.r.cfg.Logger.Warn("jobs: failed to report progress", "job", w.job.ID, "error", err)
 	}
 }
 
@@ -223,14 +223,14 @@ const MoreMemory = "A larger memory budget helps: --memory-budget and a restart,
 
 // outOfMemory says how far a job came, and how it goes on.
 func outOfMemory(kind string, f *catalog.JobFinish) *failure {
-	then := "begin the job again"
+	then := "restart the job"
 	switch kind {
 	case wire.AsyncVoucherImport, wire.AsyncCampaignImport:
 		then = "import the file with --again, which adds what is missing"
 	case wire.AsyncGenerate:
 		then = "generate the rest"
 	}
-	return &failure{wire.KeyCapacity, fmt.Sprintf("The memory is full: %d done, %d not. %s. Then %s", f.Created, f.Failed, MoreMemory, then)}
+	return &failure{wire.KeyCapacity, fmt.Sprintf("The memory is full: %d done, %d remaining. %s. Then %s", f.Created, f.Failed, MoreMemory, then)}
 }
 
 // finish writes the result, for as long as it takes. The error is ctx's.
@@ -240,7 +240,7 @@ func (w *work) finish(ctx context.Context, f *catalog.JobFinish) error {
 		return err
 	}
 	w.r.met.finished(w.job.Kind, f.Status)
-	w.r.cfg.Logger.Info("jobs: over", "job", w.job.ID, "kind", w.job.Kind, "status", f.Status,
+	w.r.cfg.Logger.Info("jobs: finished", "job", w.job.ID, "kind", w.job.Kind, "status", f.Status,
 		"created", f.Created, "failed", f.Failed, "error", f.Error)
 	return nil
 }
@@ -274,7 +274,7 @@ func (w *work) retry(ctx context.Context, what string, do func() error) error {
 			waits = true
 		}
 		if left, due := w.r.repeated.Due(w.job.ID+what, time.Now()); due {
-			w.r.cfg.Logger.Warn("jobs: trying again until it works", "job", w.job.ID, "what", what, "error", err, "tried_since_last_line", left)
+			w.r.cfg.Logger.Warn("jobs: retrying", "job", w.job.ID, "what", what, "error", err, "tried_since_last_line", left)
 		}
 		if err := pause(ctx, wait); err != nil {
 			return err

@@ -16,7 +16,7 @@ var place = regexp.MustCompile(`\{[^{}]*\}`)
 // pluralForms are those of Unicode's CLDR, by which browsers choose.
 var pluralForms = []string{"zero", "one", "two", "few", "many", "other"}
 
-const noSuchText = "this version of Scrip has no such text"
+const noSuchText = "unknown key in this version of Scrip"
 
 // keepWhatFits takes out of the file what cannot be used (LA1), and notes that and what is missing.
 func (l *Language) keepWhatFits(english *File) {
@@ -24,6 +24,8 @@ func (l *Language) keepWhatFits(english *File) {
 		l.unfit("forms", err.Error())
 		l.Forms = mails.Forms{}
 	}
+	renameKeys(l.Shoppers, english.Shoppers)
+	renameKeys(l.Server, english.Server)
 	keep(l, "shoppers", l.Shoppers, english.Shoppers, l.textFits)
 	keep(l, "mails", l.Mails, english.Mails, l.mailFits)
 	keep(l, "customer", l.Customer, english.Customer, l.fits)
@@ -59,7 +61,7 @@ func (l *Language) fits(at string, ours, english any) bool {
 	case string:
 		text, ok := ours.(string)
 		if !ok {
-			return l.unfit(at, "must be a text")
+			return l.unfit(at, "must be a string")
 		}
 		return l.textFits(at, text, english)
 	case []any:
@@ -76,7 +78,7 @@ func (l *Language) fits(at string, ours, english any) bool {
 	case Words:
 		words, ok := ours.(Words)
 		if !ok {
-			return l.unfit(at, "must have texts by their names, in braces")
+			return l.unfit(at, "must be an object of named strings")
 		}
 		if other, counts := english["other"].(string); counts && len(english) == 2 && english["one"] != nil {
 			return l.pluralFits(at, words, other)
@@ -93,7 +95,7 @@ func (l *Language) textFits(at, text, english string) bool {
 		return false // not translated yet
 	}
 	if has, needs := placesOf(text), placesOf(english); !slices.Equal(has, needs) {
-		return l.unfit(at, fmt.Sprintf("has the places %v, and the English text %v", has, needs))
+		return l.unfit(at, fmt.Sprintf("has the placeholders %v, but the English text has %v", has, needs))
 	}
 	return true
 }
@@ -108,7 +110,7 @@ func (l *Language) pluralFits(at string, forms Words, english string) bool {
 	}
 	for _, form := range slices.Sorted(maps.Keys(forms)) {
 		if !slices.Contains(pluralForms, form) {
-			return l.unfit(at+"."+form, "is none of the forms "+strings.Join(pluralForms, ", "))
+			return l.unfit(at+"."+form, "is not one of the plural forms "+strings.Join(pluralForms, ", "))
 		}
 		if !l.fits(at+"."+form, forms[form], english) {
 			return false

@@ -34,7 +34,7 @@ type Words = map[string]any
 func English(pages []byte, shopperSentences []string) (*File, error) {
 	f := &File{Name: "English", Forms: mails.FormsOf(mails.English), Shoppers: map[string]string{}, Mails: map[string]mails.Text{}}
 	if err := json.Unmarshal(pages, &f.Pages); err != nil {
-		return nil, fmt.Errorf("the English words of the pages: %w", err)
+		return nil, fmt.Errorf("parse the English UI strings: %w", err)
 	}
 	for _, sentence := range shopperSentences {
 		f.Shoppers[sentence] = sentence

@@ -51,7 +51,7 @@ func Read(folder fs.FS, english *File) (Set, error) {
 			return nil, err
 		}
 		if all.byTag(l.Tag) != nil {
-			return nil, fmt.Errorf("%s: another file has the language %s, too", entry.Name(), l.Tag)
+			return nil, fmt.Errorf("%s: another file already defines the language %s", entry.Name(), l.Tag)
 		}
 		all = append(all, l)
 	}
@@ -62,7 +62,7 @@ func Read(folder fs.FS, english *File) (Set, error) {
 func ReadFile(folder fs.FS, name string, english *File) (*Language, error) {
 	tag, err := language.Parse(strings.TrimSuffix(strings.ToLower(name), extension))
 	if err != nil || tag == language.Und {
-		return nil, fmt.Errorf("%s: a file is called by its language, as fr.json or pt-BR.json", name)
+		return nil, fmt.Errorf("%s: the file name must be a language tag, such as fr.json or pt-BR.json", name)
 	}
 	text, err := textOf(folder, name)
 	if err != nil {
@@ -75,7 +75,7 @@ func ReadFile(folder fs.FS, name string, english *File) (*Language, error) {
 		return nil, fmt.Errorf("%s%s: %w", name, lineOf(text, err), err)
 	}
 	if reader.More() {
-		return nil, fmt.Errorf("%s: something stands behind the last bracket", name)
+		return nil, fmt.Errorf("%s: unexpected data after the closing brace", name)
 	}
 	if l.Name == "" || l.Name == english.Name { // as it stood in the file that was copied
 		l.Name = cmp.Or(display.Self.Name(tag), l.Tag)

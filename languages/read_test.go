@@ -47,15 +47,15 @@ func TestTextsThatDoNotFitAreLeftOutAndNamed(t *testing.T) {
 		}
 	}
 	f(`{"customer": {"until": "BON {1}", "left": {"one": "un de {2}", "few": "# de {2}", "other": "# de {2}"}, "reasons": {"ended": "fini"}}}`, "")
-	f(`{"customer": {"title": "BON", "until": "MAL"}}`, "customer.until: has the places [], and the English text [{1}]")
-	f(`{"customer": {"title": "MAL {1}"}}`, "customer.title: has the places")
-	f(`{"customer": {"gone": "MAL"}}`, "customer.gone: this version of Scrip has no such text")
-	f(`{"customer": {"reasons": "MAL"}}`, "customer.reasons: must have texts")
-	f(`{"customer": {"reasons": {"ended": ["MAL"]}}}`, "customer.reasons.ended: must be a text")
+	f(`{"customer": {"title": "BON", "until": "MAL"}}`, "customer.until: has the placeholders [], but the English text has [{1}]")
+	f(`{"customer": {"title": "MAL {1}"}}`, "customer.title: has the placeholders")
+	f(`{"customer": {"gone": "MAL"}}`, "customer.gone: unknown key in this version of Scrip")
+	f(`{"customer": {"reasons": "MAL"}}`, "customer.reasons: must be an object")
+	f(`{"customer": {"reasons": {"ended": ["MAL"]}}}`, "customer.reasons.ended: must be a string")
 	f(`{"customer": {"left": {"one": "MAL {2}"}}}`, `customer.left: needs the form "other"`)
-	f(`{"customer": {"left": {"other": "MAL {2}", "some": "{2}"}}}`, "customer.left.some: is none of the forms")
+	f(`{"customer": {"left": {"other": "MAL {2}", "some": "{2}"}}}`, "customer.left.some: is not one of the plural forms")
 	f(`{"till": {"days": ["MAL"]}}`, "till.days: must be a list of 2")
-	f(`{"shoppers": {"Only {amount} left.": "MAL {montant}"}}`, "shoppers.Only {amount} left.: has the places")
+	f(`{"shoppers": {"Only {amount} left.": "MAL {montant}"}}`, "shoppers.Only {amount} left.: has the placeholders")
 	f(`{"mails": {"sign_in_code": {"subject": "MAL", "body": "sans code"}}}`, "mails.sign_in_code.body: must have {code}")
 	f(`{"forms": {"day": "MAL DD/MM/YYYY"}}`, "forms: ")
 }
@@ -78,9 +78,9 @@ func TestFilesAsEditorsSaveThem(t *testing.T) {
 	f("fr.json", latin, "not saved as UTF-8")
 	f("fr.json", "{\n\"customer\": {\"title\": \"a\",}\n}", "fr.json, line 2")
 	f("fr.json", `{"client": {}}`, `unknown field "client"`)
-	f("fr.json", `{} {}`, "behind the last bracket")
+	f("fr.json", `{} {}`, "after the closing brace")
 	f("fr.json", strings.Repeat(" ", 3<<20), "more than 2 MiB")
-	f("french-texts-new.json", text, "called by its language")
+	f("french-texts-new.json", text, "must be a language tag")
 }
 
 func TestAFolderOfLanguages(t *testing.T) {
@@ -104,7 +104,7 @@ func TestAFolderOfLanguages(t *testing.T) {
 		t.Errorf("the mail is in %v, and ours in %v", in, kind.In)
 	}
 	folder["FR.json"] = folder["fr.json"]
-	if _, err := languages.Read(folder, english(t)); err == nil || !strings.Contains(err.Error(), "another file has the language fr") {
+	if _, err := languages.Read(folder, english(t)); err == nil || !strings.Contains(err.Error(), "another file already defines the language fr") {
 		t.Error(err)
 	}
 }

@@ -38,16 +38,16 @@ func FormsOf(language string) Forms {
 // Check says why forms cannot be used. One that is empty is not said.
 func (f Forms) Check() error {
 	if f.Decimal != "" && f.Decimal != "." && f.Decimal != "," {
-		return errors.New("decimal is a point or a comma")
+		return errors.New("decimal must be a point or a comma")
 	}
 	for _, form := range []string{f.Day, f.Time} {
 		for _, part := range timePart.FindAllString(form, -1) {
 			if timeParts[part] == "" {
-				return fmt.Errorf("%s is none of {d}, {dd}, {m}, {mm}, {month}, {yyyy}, {clock}, {zone}", part)
+				return fmt.Errorf("%s is not one of {d}, {dd}, {m}, {mm}, {month}, {yyyy}, {clock}, {zone}", part)
 			}
 		}
 		if form != "" && !(strings.Contains(form, "d}") && strings.Contains(form, "{m") && strings.Contains(form, "{yyyy}")) {
-			return fmt.Errorf("%q must have day, month and year, as {dd}/{mm}/{yyyy}", form)
+			return fmt.Errorf("%q must include day, month and year, such as {dd}/{mm}/{yyyy}", form)
 		}
 	}
 	return nil

@@ -235,7 +235,7 @@ func TestSettingsOfAMailServer(t *testing.T) {
 	f(mails.Server{Addr: "mail.example", From: from}, "host:587")
 	f(mails.Server{Addr: "mail.example:smtp", From: from}, "host:587")
 	f(mails.Server{Addr: "mail.example:587", From: "the shop"}, "Shop <codes@shop.example>")
-	f(mails.Server{Addr: "mail.example:587", From: from, User: "scrip"}, "come together")
+	f(mails.Server{Addr: "mail.example:587", From: from, User: "scrip"}, "must be set together")
 	f(mails.Server{Addr: "mail.example:25", From: from, User: "scrip", Password: "p", TLS: mails.TLSNone}, "without TLS")
 }
 

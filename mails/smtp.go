@@ -66,7 +66,7 @@ func NewSMTP(s Server) (*SMTP, error) {
 		return nil, fmt.Errorf("the sender %q is not of the form Shop <codes@shop.example>", s.From)
 	}
 	if (s.User == "") != (s.Password == "") {
-		return nil, errors.New("the user and the password of the mail server come together")
+		return nil, errors.New("the mail server's user and password must be set together")
 	}
 	if s.TLS == "" || s.TLS == TLSAuto {
 		s.TLS = TLSStart
@@ -75,13 +75,13 @@ func NewSMTP(s Server) (*SMTP, error) {
 		}
 	}
 	if ip := net.ParseIP(host); s.TLS == TLSNone && s.User != "" && host != "localhost" && (ip == nil || !ip.IsLoopback()) {
-		return nil, errors.New("without TLS everybody on the way to the mail server could read its password")
+		return nil, errors.New("the mail server's password cannot be sent without TLS")
 	}
 	if s.Hello, err = asciiHost(s.Hello); err != nil || strings.ContainsAny(s.Hello, " \t\r\n<>") {
-		return nil, fmt.Errorf("%q is no name to greet a mail server by: it has to be like codes.shop.example, or [192.0.2.1]", s.Hello)
+		return nil, fmt.Errorf("%q is not a valid EHLO name: use a name like codes.shop.example or [192.0.2.1]", s.Hello)
 	}
 	if from.Address, err = asciiDomain(from.Address); err != nil {
-		return nil, fmt.Errorf("the sender %q has no domain that there can be: %w", s.From, err)
+		return nil, fmt.Errorf("the sender %q has an invalid domain: %w", s.From, err)
 	}
 	return &SMTP{server: s, host: host, port: port, from: *from}, nil
 }
@@ -151,7 +151,7 @@ func deliver(ctx context.Context, client *gomail.Client, msg *gomail.Msg, to str
 	}
 	name, _, _ := strings.Cut(to, "@")
 	if reads, _ := conn.Extension("SMTPUTF8"); !reads && !isASCII(name) {
-		err = &refusedError{errors.New("the mail server takes no address with such letters before the @")}
+		err = &refusedError{errors.New("the mail server does not accept non-ASCII characters before the @")}
 	} else if err = client.SendWithSMTPClient(conn, msg); err != nil {
 		err = fmt.Errorf("send failed: %w", err)
 	}
@@ -163,11 +163,11 @@ func (s *SMTP) compose(m *Message) (*gomail.Msg, error) {
 	msg.FromMailAddress(&s.from)
 	to, err := mail.ParseAddress(m.To)
 	if err != nil || to.Address != m.To {
-		return nil, errors.New("the address is none that mail can go to")
+		return nil, errors.New("the email address is invalid")
 	}
 	address, err := asciiDomain(m.To)
 	if err != nil {
-		return nil, fmt.Errorf("the domain of the address is none: %w", err)
+		return nil, fmt.Errorf("the email address has an invalid domain: %w", err)
 	}
 	if err := msg.To(address); err != nil {
 		return nil, err

@@ -85,136 +85,28 @@ const English = "en"
 // accessKinds let somebody in, or tell the team what has failed.
 var accessKinds = [...]Kind{
 	{Name: Invitation, Fields: []string{Shop, "name", "inviter", fieldLink, Until}, Need: fieldLink, In: map[string]Text{
-		English: {"Your access to {shop}", `Hello {name},
-
-{inviter} invites you to the team of {shop}. With this link you choose your password:
-
-{link}
-
-It opens once, until {until}.
-
-If you do not know what this is about, ignore this mail.
-`},
-		"de": {"Ihr Zugang zu {shop}", `Guten Tag {name},
-
-{inviter} lädt Sie in das Team von {shop} ein. Mit diesem Link wählen Sie Ihr Passwort:
-
-{link}
-
-Er öffnet sich einmal, bis {until}.
-
-Wenn Sie nicht wissen, worum es geht, beachten Sie diese Mail nicht.
-`},
+		English: {"Your access to {shop}", "Hello {name},\n\n{inviter} has invited you to join the {shop} team. Use this link to set your password:\n\n{link}\n\nThe link can be used once and is valid until {until}.\n\nIf you were not expecting this invitation, you can ignore this email.\n"},
+		"de":    {"Ihr Zugang zu {shop}", "Guten Tag {name},\n\n{inviter} lädt Sie in das Team von {shop} ein. Über diesen Link legen Sie Ihr Passwort fest:\n\n{link}\n\nDer Link ist einmalig verwendbar und gilt bis {until}.\n\nFalls Sie keine Einladung erwartet haben, können Sie diese E-Mail ignorieren.\n"},
 	}},
 	{Name: Reset, Fields: []string{Shop, fieldLink, Minutes}, Need: fieldLink, In: map[string]Text{
-		English: {"Your new password for {shop}", `Hello,
-
-with this link you choose a new password:
-
-{link}
-
-It opens once, within {minutes} minutes.
-
-If you have not asked for it, ignore this mail: your password stays as it is.
-`},
-		"de": {"Ihr neues Passwort für {shop}", `Guten Tag,
-
-mit diesem Link wählen Sie ein neues Passwort:
-
-{link}
-
-Er öffnet sich einmal, innerhalb von {minutes} Minuten.
-
-Wenn Sie nicht darum gebeten haben, beachten Sie diese Mail nicht: Ihr Passwort bleibt, wie es ist.
-`},
+		English: {"Reset your password for {shop}", "Hello,\n\nUse this link to set a new password:\n\n{link}\n\nThe link can be used once and expires in {minutes} minutes.\n\nIf you did not request this, you can ignore this email. Your password will not change.\n"},
+		"de":    {"Passwort für {shop} zurücksetzen", "Guten Tag,\n\nüber diesen Link legen Sie ein neues Passwort fest:\n\n{link}\n\nDer Link ist einmalig verwendbar und {minutes} Minuten gültig.\n\nFalls Sie ihn nicht angefordert haben, können Sie diese E-Mail ignorieren. Ihr Passwort bleibt unverändert.\n"},
 	}},
 	{Name: SignInCode, Fields: []string{Shop, fieldCode, Minutes}, Need: fieldCode, In: map[string]Text{
-		English: {"Your code for {shop}", `Hello,
-
-your code for {shop} is:
-
-{code}
-
-It opens once, within {minutes} minutes. Give it to nobody: we never ask for it.
-
-If you have not asked for it, ignore this mail.
-`},
-		"de": {"Ihr Code für {shop}", `Guten Tag,
-
-Ihr Code für {shop} ist:
-
-{code}
-
-Er öffnet sich einmal, innerhalb von {minutes} Minuten. Geben Sie ihn niemandem: Wir fragen nie danach.
-
-Wenn Sie nicht darum gebeten haben, beachten Sie diese Mail nicht.
-`},
+		English: {"Your code for {shop}", "Hello,\n\nYour sign-in code for {shop} is:\n\n{code}\n\nIt can be used once and expires in {minutes} minutes. Do not share it. We will never ask you for it.\n\nIf you did not request this code, you can ignore this email.\n"},
+		"de":    {"Ihr Code für {shop}", "Guten Tag,\n\nIhr Anmeldecode für {shop} lautet:\n\n{code}\n\nEr ist einmalig verwendbar und {minutes} Minuten gültig. Geben Sie ihn nicht weiter. Wir werden Sie nie danach fragen.\n\nFalls Sie ihn nicht angefordert haben, können Sie diese E-Mail ignorieren.\n"},
 	}},
 	{Name: WebhookEnded, Fields: []string{Shop, "address", "error", fieldLink}, Need: "address", In: map[string]Text{
-		English: {"{shop}: events do not arrive any more", `Hello,
-
-a webhook of {shop} was switched off, since its receiver takes no events any more:
-
-{address}
-
-The last answer was: {error}
-
-When the receiver works again, switch the webhook on: {link}
-`},
-		"de": {"{shop}: Ereignisse kommen nicht mehr an", `Guten Tag,
-
-ein Webhook von {shop} ist abgeschaltet, denn der Empfänger nimmt keine Ereignisse mehr an:
-
-{address}
-
-Die letzte Antwort war: {error}
-
-Wenn der Empfänger wieder geht, schalten Sie den Webhook ein: {link}
-`},
+		English: {"{shop}: webhook disabled", "Hello,\n\nA webhook for {shop} was disabled because its endpoint no longer accepts events:\n\n{address}\n\nLast response: {error}\n\nOnce the endpoint is fixed, enable the webhook again: {link}\n"},
+		"de":    {"{shop}: Webhook deaktiviert", "Guten Tag,\n\nein Webhook von {shop} wurde deaktiviert, weil der Endpunkt keine Ereignisse mehr annimmt:\n\n{address}\n\nLetzte Antwort: {error}\n\nAktivieren Sie den Webhook, sobald der Endpunkt wieder funktioniert: {link}\n"},
 	}},
 	{Name: WebhookRefused, Fields: []string{Shop, "address", "error", fieldLink}, Need: "address", In: map[string]Text{
-		English: {"{shop}: some events do not arrive", `Hello,
-
-a webhook of {shop} does not take all of its events:
-
-{address}
-
-The last answer was: {error}
-
-Each event is tried for three days, and then given up. If very many wait, the oldest are given up earlier. What was sent last: {link}
-`},
-		"de": {"{shop}: Manche Ereignisse kommen nicht an", `Guten Tag,
-
-ein Webhook von {shop} nimmt nicht alle seine Ereignisse an:
-
-{address}
-
-Die letzte Antwort war: {error}
-
-Jedes Ereignis wird drei Tage lang versucht und dann aufgegeben. Wenn sehr viele warten, werden die ältesten früher aufgegeben. Was zuletzt gesendet wurde: {link}
-`},
+		English: {"{shop}: webhook deliveries are failing", "Hello,\n\nSome deliveries to a webhook for {shop} are failing:\n\n{address}\n\nLast response: {error}\n\nEach event is retried for three days. If the backlog grows too large, the oldest events are dropped sooner. Recent deliveries: {link}\n"},
+		"de":    {"{shop}: Webhook-Zustellungen schlagen fehl", "Guten Tag,\n\neinige Zustellungen an einen Webhook von {shop} schlagen fehl:\n\n{address}\n\nLetzte Antwort: {error}\n\nDie Zustellung wird drei Tage lang wiederholt. Bei großem Rückstau werden die ältesten Ereignisse früher verworfen. Letzte Zustellungen: {link}\n"},
 	}},
 	{Name: SourceStopped, Fields: []string{Shop, "address", "error", fieldLink}, Need: "address", In: map[string]Text{
-		English: {"{shop}: commands from a queue wait", `Hello,
-
-{shop} takes no more commands from this queue:
-
-{address}
-
-The reason is: {error}
-
-None is lost. They are carried out when this is settled: {link}
-`},
-		"de": {"{shop}: Befehle aus einer Queue warten", `Guten Tag,
-
-{shop} nimmt aus dieser Queue keine Befehle mehr an:
-
-{address}
-
-Der Grund ist: {error}
-
-Keiner geht verloren. Sie werden ausgeführt, wenn das behoben ist: {link}
-`},
+		English: {"{shop}: queue processing has stopped", "Hello,\n\n{shop} has stopped processing commands from this queue:\n\n{address}\n\nReason: {error}\n\nThe commands remain in the queue and will be processed once the problem is fixed: {link}\n"},
+		"de":    {"{shop}: Queue-Verarbeitung angehalten", "Guten Tag,\n\n{shop} verarbeitet keine Befehle aus dieser Queue mehr:\n\n{address}\n\nGrund: {error}\n\nDie Befehle bleiben in der Queue und werden ausgeführt, sobald das Problem behoben ist: {link}\n"},
 	}},
 }
 
@@ -233,7 +125,7 @@ func Find(name string) (*Kind, error) {
 		}
 		names = append(names, kinds[i].Name)
 	}
-	return nil, fmt.Errorf("%q is no mail: there are %s", name, strings.Join(names, ", "))
+	return nil, fmt.Errorf("%q is not an email template; valid names: %s", name, strings.Join(names, ", "))
 }
 
 // field is a name in braces.
@@ -248,16 +140,16 @@ func (k *Kind) Check(t Text) (part string, err error) {
 	case len(t.Body) > BodyBytesMax || !utf8.ValidString(t.Body):
 		return "body", fmt.Errorf("must have at most %d bytes", BodyBytesMax)
 	case slices.Contains(k.Fields, fieldStop) && !strings.Contains(t.Body, "{"+fieldStop+"}"):
-		return "body", fmt.Errorf("must have {%s}: by it a customer ends such mails", fieldStop)
+		return "body", fmt.Errorf("must contain {%s}, the unsubscribe link", fieldStop)
 	case !strings.Contains(t.Body, "{"+k.Need+"}"):
-		return "body", fmt.Errorf("must have {%s}: without it the mail is of no use", k.Need)
+		return "body", fmt.Errorf("must contain {%s}, which the recipient needs", k.Need)
 	case k.Need != Shop && strings.Contains(t.Subject, "{"+k.Need+"}"):
-		return "subject", fmt.Errorf("must not have {%s}: phones show subjects while they are locked", k.Need)
+		return "subject", fmt.Errorf("must not contain {%s}: subjects are visible on lock screens", k.Need)
 	}
 	for _, in := range []struct{ part, text string }{{"subject", t.Subject}, {"body", t.Body}} {
 		for _, m := range field.FindAllStringSubmatch(in.text, -1) {
 			if !slices.Contains(k.Fields, m[1]) {
-				return in.part, fmt.Errorf("has {%s}, which this mail has not: there are {%s}", m[1], strings.Join(k.Fields, "}, {"))
+				return in.part, fmt.Errorf("contains the unknown placeholder {%s}; valid placeholders: {%s}", m[1], strings.Join(k.Fields, "}, {"))
 			}
 		}
 	}

@@ -3,21 +3,7 @@ package mails
 // customerKinds are gift cards that were bought.
 var customerKinds = [...]Kind{
 	{Name: GiftCard, Fields: []string{Shop, "name", "from", fieldMessage, "amount", fieldCode, "ends", fieldLink}, Need: fieldCode, In: map[string]Text{
-		English: {"A gift card of {shop} for you", `Hello {name},
-
-here is a gift card of {shop} for you, worth {amount}.
-It is from {from}.
-
-{message}
-
-Enter this code when you pay:
-
-{code}
-
-It is valid until {ends}.
-
-To print it: {link}
-`},
+		English: {"Your gift card from {shop}", "Hello {name},\n\nYou have received a gift card for {shop}, worth {amount}.\nIt is from {from}.\n\n{message}\n\nEnter this code at checkout:\n\n{code}\n\nIt is valid until {ends}.\n\nPrint your card: {link}\n"},
 		"de": {"Eine Geschenkkarte von {shop} für Sie", `Guten Tag {name},
 
 hier ist eine Geschenkkarte von {shop} für Sie, im Wert von {amount}.
@@ -35,18 +21,7 @@ Zum Ausdrucken: {link}
 `},
 	}},
 	{Name: GiftCardPage, Fields: []string{Shop, "name", "from", fieldMessage, "amount", fieldCode, "ends"}, Need: fieldCode, In: map[string]Text{
-		English: {"Gift card of {shop}: {amount}", `{name}
-
-{message}
-
-From {from}
-
-Show this code when you pay, or enter it:
-
-{code}
-
-Valid until {ends}
-`},
+		English: {"{shop} gift card: {amount}", "{name}\n\n{message}\n\nFrom {from}\n\nShow or enter this code at checkout:\n\n{code}\n\nValid until {ends}\n"},
 		"de": {"Geschenkkarte von {shop}: {amount}", `{name}
 
 {message}

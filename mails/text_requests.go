@@ -3,39 +3,11 @@ package mails
 // requestKinds go between the two people of a request.
 var requestKinds = [...]Kind{
 	{Name: RequestWaits, Fields: []string{Shop, "who", "about", fieldLink}, Need: fieldLink, In: map[string]Text{
-		English: {"{shop}: a request waits for you", `Hello,
-
-{who} asks for something that you can release.
-
-It is about: {about}
-
-See what it would change, and decide: {link}
-`},
-		"de": {"{shop}: Eine Anfrage wartet auf Sie", `Guten Tag,
-
-{who} bittet um etwas, das Sie freigeben können.
-
-Es geht um: {about}
-
-Sehen Sie, was sich ändern würde, und entscheiden Sie: {link}
-`},
+		English: {"{shop}: approval requested", "Hello,\n\n{who} has requested your approval.\n\nRegarding: {about}\n\nReview the request: {link}\n"},
+		"de":    {"{shop}: Freigabe angefragt", "Guten Tag,\n\n{who} bittet um Ihre Freigabe.\n\nBetrifft: {about}\n\nAnfrage prüfen: {link}\n"},
 	}},
 	{Name: RequestAnswered, Fields: []string{Shop, "who", "about", fieldLink}, Need: fieldLink, In: map[string]Text{
-		English: {"{shop}: your request has an answer", `Hello,
-
-{who} has answered your request.
-
-It is about: {about}
-
-Here is the answer: {link}
-`},
-		"de": {"{shop}: Ihre Anfrage ist beantwortet", `Guten Tag,
-
-{who} hat Ihre Anfrage beantwortet.
-
-Es geht um: {about}
-
-Hier ist die Antwort: {link}
-`},
+		English: {"{shop}: your request was reviewed", "Hello,\n\n{who} has reviewed your request.\n\nRegarding: {about}\n\nView the decision: {link}\n"},
+		"de":    {"{shop}: Ihre Anfrage wurde bearbeitet", "Guten Tag,\n\n{who} hat Ihre Anfrage bearbeitet.\n\nBetrifft: {about}\n\nEntscheidung ansehen: {link}\n"},
 	}},
 }

@@ -31,7 +31,7 @@ func (d *Discount) validateBuy() error {
 	case b.Repeat < 1 || b.Repeat > coupon.AmountMax:
 		return invalid("discount.buy.repeat", amountRange)
 	case b.Repeat != 1 && d.Kind != Unit && d.AggregatedQuantityLimit == 0:
-		return invalid("discount.buy.repeat", "is for free units, and for those of aggregated_quantity_limit: without it type "+d.Kind.String()+" applies once")
+		return invalid("discount.buy.repeat", "requires free units or aggregated_quantity_limit: otherwise type "+d.Kind.String()+" applies once")
 	case b.Repeat != 1 && d.Kind != Unit && !d.OfGoods:
 		return invalid("discount.buy.repeat", "needs evaluation 2 with type "+d.Kind.String()+": set it in the project first")
 	}

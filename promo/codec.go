@@ -130,7 +130,7 @@ func DecodeDiscount(src []byte) (d Discount, rest []byte, err error) {
 		r.money(&d)
 	}
 	if r.Ok() && d.version() != version {
-		r.Fail("another format says this")
+		r.Fail("non-canonical format")
 	}
 	if err := r.err(); err != nil {
 		return Discount{}, nil, err

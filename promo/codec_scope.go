@@ -29,7 +29,7 @@ func (r *reader) scopes() (scopes []Scope) {
 			s.Included = append(s.Included, one)
 		}
 		if others > 1 {
-			r.Fail("neither yes nor no")
+			r.Fail("invalid boolean")
 		}
 		scopes = append(scopes, s)
 	}

@@ -79,9 +79,9 @@ func (d *Discount) validateMoney() error {
 	case d.Kind == Unit:
 		return foreignField("currency", d.Kind)
 	case !d.HasMoney():
-		return invalid("discount.currency", "is for amounts: this discount is for orders in every currency")
+		return invalid("discount.currency", "is only for discounts with amounts: this one applies in every currency")
 	case d.Currency == coupon.NoCurrency:
-		return invalid("discount.currency", "is required beside amounts")
+		return invalid("discount.currency", "is required with amounts")
 	case len(d.Amounts) > currenciesMax:
 		return invalid("discount.amounts", "has more than "+strconv.Itoa(currenciesMax)+" currencies")
 	}
@@ -93,9 +93,9 @@ func (d *Discount) validateMoney() error {
 		}
 		switch {
 		case m.Currency == coupon.NoCurrency || m.Currency.String() == "":
-			return invalid(path+".currency", "is no currency")
+			return invalid(path+".currency", "is not a currency code")
 		case same:
-			return invalid(path+".currency", "is there twice")
+			return invalid(path+".currency", "is listed twice")
 		case (m.AmountLimit == 0) != (d.AmountLimit == 0) || (m.AggregatedAmountLimit == 0) != (d.AggregatedAmountLimit == 0):
 			return invalid(path, "must have the same limits as the discount")
 		}
@@ -121,7 +121,7 @@ func (d *Discount) readMoney(w *wire.Discount) error {
 		case err != nil:
 			return invalid(path+".currency", "is "+err.Error())
 		case w.FixedAmount.Set && !a.FixedAmount.Set:
-			return invalid(path+".fixed_amount", "is required: 0 says that what it touches is free")
+			return invalid(path+".fixed_amount", "is required: use 0 to make the items free")
 		}
 		d.Amounts = append(d.Amounts, Money{currency, a.AmountOff.Or(0), a.FixedAmount.Or(0), a.AmountLimit.Or(0), a.AggregatedAmountLimit.Or(0)})
 	}

@@ -57,18 +57,18 @@ func ReadFilter(path string, text wire.Raw) (*Filter, error) {
 	}
 	f, junction := new(Filter), ""
 	if said := members["junction"]; len(said) > 0 && json.Unmarshal(said, &junction) != nil {
-		return nil, badFilter(path+".junction", "must be and, or or")
+		return nil, badFilter(path+".junction", `must be "and" or "or"`)
 	}
 	switch strings.ToLower(junction) {
 	case "", "and":
 	case "or":
 		f.any = true
 	default:
-		return nil, badFilter(path+".junction", "must be and, or or")
+		return nil, badFilter(path+".junction", `must be "and" or "or"`)
 	}
 	delete(members, "junction")
 	if len(members) == 0 {
-		return nil, badFilter(path, "must have a condition: without one it would take everything")
+		return nil, badFilter(path, "must have a condition: an empty filter would match everything")
 	}
 	values := 0
 	for _, field := range slices.Sorted(maps.Keys(members)) {
@@ -91,7 +91,7 @@ func readFilterCondition(path, field string, text []byte, count *int) (c filterC
 		Conditions map[string]json.RawMessage `json:"conditions"`
 	}
 	if decodeStrictly(text, &said) != nil || len(said.Conditions) == 0 {
-		return c, badFilter(path, "must be an object with conditions, as {\"$is\": [\"a\"]}")
+		return c, badFilter(path, `must be an object with conditions, such as {"$is": ["a"]}`)
 	}
 	var metadata condition
 	for _, spelling := range slices.Sorted(maps.Keys(said.Conditions)) {
@@ -116,7 +116,7 @@ func readFilterCondition(path, field string, text []byte, count *int) (c filterC
 		o, ok := operators[spelling]
 		if !ok {
 			return c, &wire.FieldError{Key: wire.KeyNotSupported, Field: at,
-				Message: "is an operator that this version does not carry out" + operatorMeant(spelling)}
+				Message: "is not a supported operator" + operatorMeant(spelling)}
 		}
 		if err := metadata.testMetadata(at, dated(o, values), values); err != nil {
 			return c, badFilter(at, errorMessage(err))

@@ -270,7 +270,7 @@ func (d *Discount) validateRoles() error {
 	last := -1
 	for _, l := range d.Roles {
 		if !d.OfGoods || l.Line <= last || l.Line >= coupon.OrderItemsMax || l.Role != RoleShipping && l.Role != RoleFee {
-			return invalid("discount", "has lines that are no goods, and are none of an order")
+			return invalid("discount", "has invalid non-merchandise lines")
 		}
 		last = l.Line
 	}

@@ -24,7 +24,7 @@ func (r *reader) err() error {
 func (r *reader) flag() bool {
 	b := r.U8()
 	if b > 1 {
-		r.Fail("neither yes nor no")
+		r.Fail("invalid boolean")
 	}
 	return b == 1
 }

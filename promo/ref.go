@@ -65,7 +65,7 @@ func (d *Discount) validateUnits() error {
 	case d.Effect != AddManyItems:
 		return one.validate("discount")
 	case inPlace:
-		return invalid("discount.unit_type", "belongs into units with effect ADD_MANY_ITEMS")
+		return invalid("discount.unit_type", "must be set inside units with effect ADD_MANY_ITEMS")
 	case len(d.Units) == 0 || len(d.Units) > unitsMax:
 		return invalid("discount.units", "must have 1 to "+strconv.Itoa(unitsMax)+" products")
 	}

@@ -12,7 +12,7 @@ import (
 func FromRequest(w *wire.Discount) (Discount, error) {
 	d, err := fromRequest(w)
 	if err == nil && d.Kind == Fixed && !w.FixedAmount.Set {
-		err = invalid("discount.fixed_amount", "is required: 0 says that what it touches is free")
+		err = invalid("discount.fixed_amount", "is required: use 0 to make the items free")
 	}
 	if err == nil {
 		d.Default()
@@ -72,7 +72,7 @@ func readTargets(path string, list []wire.DiscountTarget) (targets []Target, err
 	for i := range list {
 		field := path + "[" + strconv.Itoa(i) + "]"
 		if list[i].Effect != "" || list[i].OrderItemIndices != nil {
-			return nil, &wire.FieldError{Key: wire.KeyInvalidPayload, Field: field, Message: "has effect or order_item_indices, which only the answer of a validation has"}
+			return nil, &wire.FieldError{Key: wire.KeyInvalidPayload, Field: field, Message: "has effect or order_item_indices, which are response-only fields"}
 		}
 		t, err := ParseTarget(field, list[i].Object, list[i].ID, list[i].SourceID)
 		if err != nil {

@@ -243,7 +243,7 @@ func (r *Rules) Check(q *RuleRequest) (refusal coupon.Outcome, details string) {
 	if should == isNotMet {
 		wanted = "not " + wanted
 	}
-	return refusal, c.name + " is " + c.found(q) + "; wanted: " + wanted
+	return refusal, c.name + " is " + c.found(q) + "; expected: " + wanted
 }
 
 // RuleCheck is what became of one condition, in words.

@@ -116,7 +116,7 @@ func customerValue(c *wire.Customer, created int64, field string) []byte {
 	}
 	value, err := json.Marshal(text)
 	if err != nil {
-		panic("a text has no JSON: " + err.Error())
+		panic("encode string: " + err.Error())
 	}
 	return value
 }

@@ -80,7 +80,7 @@ func readLogic(field, text string, found func(key string) (logic, bool)) (logic,
 	r := logicReader{field: field, words: strings.Fields(spaced), found: found}
 	l, err := r.joined(joinOr)
 	if err == nil && len(r.words) > 0 {
-		err = r.wrong("has " + quoted(r.words[0]) + " where and, or or its end belongs")
+		err = r.wrong("has " + quoted(r.words[0]) + ` where "and", "or" or the end is expected`)
 	}
 	return l, err
 }
@@ -134,15 +134,15 @@ func (r *logicReader) single() (l logic, err error) {
 		}
 		return l, err
 	case len(r.words) == 0:
-		return l, r.wrong("ends where the key of a rule belongs")
+		return l, r.wrong("ends where a rule key is expected")
 	}
 	key := r.words[0]
 	l, ok := r.found(key)
 	switch {
 	case slices.Contains([]string{")", "and", "or"}, strings.ToLower(key)):
-		return l, r.wrong("has " + quoted(key) + " where the key of a rule belongs")
+		return l, r.wrong("has " + quoted(key) + " where a rule key is expected")
 	case !ok:
-		return l, r.wrong("names rule " + quoted(key) + ", which is not there")
+		return l, r.wrong("refers to rule " + quoted(key) + ", which does not exist")
 	}
 	r.words = r.words[1:]
 	return l, nil

@@ -42,7 +42,7 @@ func (m *Message) check(field string) error {
 	bytes := len(m.Text)
 	for _, tag := range slices.Sorted(maps.Keys(m.In)) {
 		if tag == "" || len(tag) > languageTagBytesMax || m.In[tag] == "" {
-			return badRule(field+".messages", "must have texts by the tags of their languages, as de or pt-BR")
+			return badRule(field+".messages", "must map language tags, such as de or pt-BR, to messages")
 		}
 		bytes = max(bytes, len(m.In[tag]))
 	}

@@ -41,7 +41,7 @@ func ReadRules(text wire.Raw, message Message) (*Rules, error) {
 		return nil, err
 	}
 	if r.rules.deniesLimit(&l, false) {
-		return nil, badRule("rules.logic", "cannot say not of a rule on uses or a budget")
+		return nil, badRule("rules.logic", "cannot negate a usage or budget rule")
 	}
 	r.rules.markPurchaseConditions(&l, false)
 	r.rules.logic, r.rules.words = l, words
@@ -76,7 +76,7 @@ func (r *rulesReader) group(field, prefix string, text []byte, message Message, 
 		}
 	}
 	if len(said) > 0 && json.Unmarshal(said, &words) != nil || len(words) > logicBytesMax {
-		return l, "", badRule(field+".logic", "must be a text of at most "+strconv.Itoa(logicBytesMax)+" bytes")
+		return l, "", badRule(field+".logic", "must be a string of at most "+strconv.Itoa(logicBytesMax)+" bytes")
 	}
 	if strings.TrimSpace(words) == "" {
 		words = strings.Join(keys, " and ")
@@ -89,7 +89,7 @@ func (r *rulesReader) group(field, prefix string, text []byte, message Message, 
 	})
 	for _, key := range keys {
 		if err == nil && !used[key] {
-			err = badRule(field+".logic", "does not name rule "+quoted(key)+", which would be ignored")
+			err = badRule(field+".logic", "does not refer to rule "+quoted(key)+", which would be ignored")
 		}
 	}
 	return l, words, err
@@ -107,7 +107,7 @@ func byNumber(a, b string) int {
 func (r *rulesReader) rule(field, key string, text []byte, message Message, outer *condition) (l logic, err error) {
 	var w ruleText
 	if err := decodeStrictly(text, &w); err != nil {
-		return l, badRule(field, "is no rule: "+notRead(err)+". A rule has name, property, conditions, rules and error")
+		return l, badRule(field, "is not a valid rule: "+notRead(err)+". A rule has name, property, conditions, rules and error")
 	}
 	name, err := r.nameOf(field, &w, outer != nil)
 	if err != nil {
@@ -136,7 +136,7 @@ func (r *rulesReader) rule(field, key string, text []byte, message Message, oute
 		return l, nil
 	}
 	if c.subject != linesThere && c.subject != productMetadata && c.subject != lineMetadata || name.none || outer != nil {
-		return l, badRule(field+".rules", "cannot stand within "+quoted(w.Name))
+		return l, badRule(field+".rules", "cannot be nested in "+quoted(w.Name))
 	}
 	within, _, err := r.group(field+".rules", key+".", w.Rules, c.message, &c)
 	return logic{join: joinAnd, parts: []logic{l, within}}, err
@@ -149,10 +149,10 @@ func (r *rulesReader) nameOf(field string, w *ruleText, within bool) (ruleName, 
 	case w.Name == "":
 		return name, badRule(field+".name", "is required")
 	case !known || within && name.place == outside || !within && name.place == inside:
-		return name, unbuiltRule(field+".name", "asks for the rule "+quoted(w.Name)+", which this version does not carry out here"+
+		return name, unbuiltRule(field+".name", "uses the rule "+quoted(w.Name)+", which is not supported here"+
 			didYouMean(w.Name, knownRuleNames()))
 	case len(r.rules.conditions) >= RuleConditionsMax:
-		return name, badRule(field, "is one too many: a validation rule has at most "+strconv.Itoa(RuleConditionsMax))
+		return name, badRule(field, "exceeds the limit: a validation rule can have at most "+strconv.Itoa(RuleConditionsMax))
 	}
 	return name, w.Error.check(field + ".error")
 }
@@ -184,7 +184,7 @@ func decodeStrictly(text []byte, into any) error {
 		return err
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return errors.New("something follows it")
+		return errors.New("unexpected trailing data")
 	}
 	return nil
 }
@@ -192,7 +192,7 @@ func decodeStrictly(text []byte, into any) error {
 // conditions reads the operators of a rule and their values.
 func (r *rulesReader) conditions(field string, c *condition, w *ruleText, name ruleName) error {
 	if c.subject.isMetadata() && w.Property == "" {
-		return badRule(field+".property", "is required: the key of metadata that the rule is about")
+		return badRule(field+".property", "is required: the metadata key to check")
 	}
 	if !c.subject.isMetadata() && w.Property != "" {
 		return badRule(field+".property", "is for rules on metadata only")
@@ -231,7 +231,7 @@ func (r *rulesReader) test(field string, c *condition, spelling string, values [
 	}
 	o, known := operators[spelling]
 	if !known {
-		return unbuiltRule(field, "is an operator that this version does not carry out"+operatorMeant(spelling))
+		return unbuiltRule(field, "is not a supported operator"+operatorMeant(spelling))
 	}
 	switch c.subject {
 	case linesThere:
@@ -246,7 +246,7 @@ func (r *rulesReader) test(field string, c *condition, spelling string, values [
 		}
 	case redemptionKey:
 		if o != opIs && o != opIsNot {
-			return badRule(field, "does not go with names: they are, or are not")
+			return badRule(field, "is not supported for names: use an equality operator")
 		}
 		return c.testMetadata(field, o, values)
 	case redemptionTime:
@@ -264,7 +264,7 @@ func (r *rulesReader) test(field string, c *condition, spelling string, values [
 // list, too.
 func (r *rulesReader) list(field string, text json.RawMessage) (values []json.RawMessage, err error) {
 	if json.Unmarshal(text, &values) != nil {
-		return nil, badRule(field, "must be a list of values, as [5000]")
+		return nil, badRule(field, "must be a list of values, such as [5000]")
 	}
 	if r.values += len(values); r.values > RuleValuesMax {
 		return nil, badRule(field, "has too many values: a validation rule has at most "+strconv.Itoa(RuleValuesMax))

@@ -229,7 +229,7 @@ func TestRulesThatAreRefused(t *testing.T) {
 	const no, later = wire.KeyInvalidValidationRules, wire.KeyNotSupported
 	const good = `{"name":"order.amount","conditions":{"$is":[5]}}`
 	f(`{}`, no, "rules must have a rule")
-	f(`{"1":{"name":"customer.segment","conditions":{"$more_than":["seg_1"]}}}`, no, "does not go with segments")
+	f(`{"1":{"name":"customer.segment","conditions":{"$more_than":["seg_1"]}}}`, no, "is not supported for segments")
 	f(`{"1":{"name":"order.items.price","conditions":{"$is":[5]}}}`, later, "order.items.price")
 	f(`{"1":{"name":"order.amount"}}`, no, "rules.1.conditions must have an operator")
 	f(`{"1":{"name":"order.amount","conditions":{"$near":[5]}}}`, later, "rules.1.conditions.$near")
@@ -241,18 +241,18 @@ func TestRulesThatAreRefused(t *testing.T) {
 	f(`{"1":{"name":"order.metadata","conditions":{"$is":[5]}}}`, no, "rules.1.property")
 	f(`{"1":{"name":"order.items.any","conditions":{"$is":[{"source_id":"c","object":"products_collection"}]}}}`, no, "a collection by its id")
 	f(`{"1":{"name":"order.items.none","conditions":{"$is":["c"]},"rules":{"1":`+good+`}}}`, no, "rules.1.rules")
-	f(`{"1":`+good+`,"2":`+good+`,"logic":"1"}`, no, `does not name rule "2"`)
+	f(`{"1":`+good+`,"2":`+good+`,"logic":"1"}`, no, `does not refer to rule "2"`)
 	f(`{"1":`+good+`,"logic":"1 and"}`, no, "ends where")
-	f(`{"1":`+good+`,"logic":"1 1"}`, no, "where and, or")
+	f(`{"1":`+good+`,"logic":"1 1"}`, no, "where \"and\", \"or\"")
 	f(`{"1":`+good+`,"logic":"(1"}`, no, "not closed")
-	f(`{"1":`+good+`,"logic":"1 or 7"}`, no, `names rule "7"`)
+	f(`{"1":`+good+`,"logic":"1 or 7"}`, no, `refers to rule "7"`)
 	f(`{"1":{"name":"order.amount","conditions":{"$is":5}}}`, no, "must be a list of values")
 	f(`{"1":{"name":"order.ammount","conditions":{"$is":[5]}}}`, later, "did you mean order.amount?")
 	f(`{"1":{"name":"order.amount","conditions":{"$gte":[5]}}}`, later, "did you mean $more_than_or_equal?")
 	f(`{"1":{"name":"redemption.count","conditions":{"$more_than":[5]}}}`, no, "$less_than_or_equal")
-	f(`{"1":{"name":"redemption.count","conditions":{"$less_than":[1]}}}`, no, "nothing at all")
-	f(`{"1":{"name":"redemption.count","conditions":{"$less_than":[5]}},"2":`+good+`,"logic":"2 or not (2 and 1)"}`, no, "rules.logic cannot say not")
-	f(`{"1":{"name":"redemption.time","conditions":{"$is":[{"start_time":"5","expiration_time":"6:00"}]}}}`, no, "time of the day")
+	f(`{"1":{"name":"redemption.count","conditions":{"$less_than":[1]}}}`, no, "can never be met")
+	f(`{"1":{"name":"redemption.count","conditions":{"$less_than":[5]}},"2":`+good+`,"logic":"2 or not (2 and 1)"}`, no, "rules.logic cannot negate")
+	f(`{"1":{"name":"redemption.time","conditions":{"$is":[{"start_time":"5","expiration_time":"6:00"}]}}}`, no, "time of day")
 	f(`{"1":{"name":"redemption.date","conditions":{"$is":["24.12.2030"]}}}`, no, "rules.1.conditions.$is")
 	f(`{"1":{"name":"order.items.any","conditions":{"$is":[17]}}}`, no, "it is of the type number")
 	f(`{"1":`+good+`,"logic":"`+strings.Repeat("(", 40)+`1"}`, no, "too deep")
@@ -261,7 +261,7 @@ func TestRulesThatAreRefused(t *testing.T) {
 		many[fmt.Sprint(i)] = json.RawMessage(good)
 	}
 	text, _ := json.Marshal(many)
-	f(string(text), no, "one too many")
+	f(string(text), no, "exceeds the limit")
 	f(`{"1":{"name":"order.amount","conditions":{"$is":[`+strings.Repeat("1,", RuleValuesMax)+`1]}}}`, no, "too many values")
 }
 

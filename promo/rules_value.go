@@ -68,7 +68,7 @@ func operatorMeant(spelling string) string {
 var operatorWords = [...]string{
 	opIs: "is", opIsNot: "is not", opMore: "is more than", opAtLeast: "is at least", opLess: "is less than", opAtMost: "is at most",
 	opContains: "contains", opContainsNot: "does not contain", opStartsWith: "starts with", opEndsWith: "ends with",
-	opHasValue: "has a value", opIsUnknown: "is not there", opAfter: "is after", opBefore: "is before",
+	opHasValue: "has a value", opIsUnknown: "is not set", opAfter: "is after", opBefore: "is before",
 }
 
 // compares reports an operator that has one value and needs an order of values.

@@ -17,14 +17,14 @@ import (
 func (c *condition) testNumber(field string, o operator, values []json.RawMessage) error {
 	t := test{operator: o}
 	if o > opAtMost {
-		return badRule(field, "does not go with numbers")
+		return badRule(field, "is not supported for numbers")
 	}
 	for _, raw := range values {
 		n, err := coupon.ParseInt(raw)
 		if err != nil || n < 0 {
 			problem := "must have whole numbers from 0"
 			if c.subject != lineCount && c.subject != lineQuantity && c.subject != customerAge {
-				problem += ", of money in the smallest unit: 5000 for 50.00"
+				problem += ", in minor units: 5000 for 50.00"
 			}
 			return badRule(field, problem)
 		}
@@ -52,7 +52,7 @@ func (c *condition) testMetadata(field string, o operator, values []json.RawMess
 	if o == opHasValue || o == opIsUnknown {
 		for _, raw := range values {
 			if string(raw) == "false" {
-				return badRule(field, "cannot be false: take the opposite operator")
+				return badRule(field, "cannot be false: use the opposite operator")
 			}
 		}
 		values = nil
@@ -60,7 +60,7 @@ func (c *condition) testMetadata(field string, o operator, values []json.RawMess
 	for _, raw := range values {
 		v, ok := readValue(bytes.TrimSpace(raw))
 		if !ok {
-			return badRule(field, "must have texts, numbers, true or false")
+			return badRule(field, "must contain strings, numbers or booleans")
 		}
 		if c.subject == customerField && c.property == "email" {
 			v.text = strings.ToLower(v.text)
@@ -106,7 +106,7 @@ func (c *condition) nameLines(field string, o operator, values []json.RawMessage
 		c.lines.except = !c.lines.except
 		c.every = c.every || name.only != "" // an order without the product, and not one with another product
 	default:
-		return badRule(field, "does not go with items: they are, or are not")
+		return badRule(field, "is not supported for items: use an equality operator")
 	}
 	return c.lines.among.read(field, values, name.only)
 }
@@ -128,7 +128,7 @@ func (s *lineSet) read(field string, values []json.RawMessage, only string) erro
 		case w.Object == "":
 			w.Object = w.Type
 		case w.Type != "" && w.Type != w.Object:
-			return badRule(field, "has an item whose type is not its object")
+			return badRule(field, "has an item whose type does not match its object")
 		}
 		if w.Object == "" {
 			if w.Object = only; strings.HasPrefix(w.ID, coupon.PrefixCollection) {
@@ -167,9 +167,9 @@ func readRuleTarget(field string, raw []byte) (w ruleTarget, err error) {
 	case w.ID == "" && w.SourceID == "":
 		return w, badRule(field, "must name each item by its id or source_id")
 	case len(w.ID) > refBytesMax || len(w.SourceID) > refBytesMax:
-		return w, badRule(field, "has an id that no item has: it is too long")
+		return w, badRule(field, "has an ID that is too long")
 	case w.Effect != "" && w.Effect != wire.EffectApplyToEvery:
-		return w, unbuiltRule(field, "has the effect "+quoted(w.Effect)+", which this version does not carry out")
+		return w, unbuiltRule(field, "has the unsupported effect "+quoted(w.Effect))
 	}
 	return w, nil
 }
@@ -177,7 +177,7 @@ func readRuleTarget(field string, raw []byte) (w ruleTarget, err error) {
 // nameSegments reads in which segments the customer is, by their ids or names.
 func (c *condition) nameSegments(field string, o operator, values []json.RawMessage) error {
 	if o != opIs && o != opIsNot || len(values) == 0 {
-		return badRule(field, "does not go with segments: a customer is in some of them, or in none")
+		return badRule(field, "is not supported for segments: use an equality operator")
 	}
 	c.except = o == opIsNot
 	for _, raw := range values {
@@ -236,7 +236,7 @@ func (c *condition) testClock(field string, o operator, values []json.RawMessage
 		return checkCount(field, o, len(values))
 	}
 	if o != opIs && o != opIsNot {
-		return badRule(field, "does not go with hours and days: they are, or are not")
+		return badRule(field, "is not supported for hours and days: use an equality operator")
 	}
 	var days []int64
 	for _, raw := range values {
@@ -250,7 +250,7 @@ func (c *condition) testClock(field string, o operator, values []json.RawMessage
 		}
 		var w wire.DailyHours
 		if err := decodeStrictly(raw, &w); err != nil {
-			return badRule(field, `must have hours, as {"start_time": "17:00", "expiration_time": "18:30"}`)
+			return badRule(field, `must contain hours, such as {"start_time": "17:00", "expiration_time": "18:30"}`)
 		}
 		hours, err := readHours(field, &w, nil)
 		if err != nil {
@@ -273,7 +273,7 @@ func (c *condition) testClock(field string, o operator, values []json.RawMessage
 func readSpanOf(field string, o operator, raw json.RawMessage) (s span, err error) {
 	var text string
 	if json.Unmarshal(raw, &text) != nil {
-		return s, badRule(field, "must have dates, as 2030-12-24, or instants")
+		return s, badRule(field, "must contain timestamps or dates, such as 2030-12-24")
 	}
 	var at, after edge
 	if day, bad := time.Parse(time.DateOnly, text); bad == nil {
@@ -297,13 +297,13 @@ func readSpanOf(field string, o operator, raw json.RawMessage) (s span, err erro
 	case opAtMost:
 		return span{ever, after}, nil
 	}
-	return s, badRule(field, "does not go with dates")
+	return s, badRule(field, "is not supported for dates")
 }
 
 // testLimit reads how often something may be redeemed, or for how much.
 func (r *rulesReader) testLimit(field string, c *condition, o operator, values []json.RawMessage, name ruleName) error {
 	if o != opLess && o != opAtMost {
-		return badRule(field, "does not go with what is counted: write $less_than_or_equal with the number that is allowed")
+		return badRule(field, "is not supported for counters: use $less_than_or_equal with the limit")
 	}
 	var numbers condition
 	numbers.subject = lineCount
@@ -318,10 +318,10 @@ func (r *rulesReader) testLimit(field string, c *condition, o operator, values [
 		l.Most--
 	}
 	if l.Most < 1 {
-		return badRule(field, "allows nothing at all")
+		return badRule(field, "can never be met")
 	}
 	if len(r.rules.limits) >= RuleLimitsMax {
-		return badRule(field, "is one too many: a validation rule has at most "+strconv.Itoa(RuleLimitsMax)+" rules on uses and budgets")
+		return badRule(field, "exceeds the limit: a validation rule can have at most "+strconv.Itoa(RuleLimitsMax)+" usage and budget rules")
 	}
 	c.limit, c.tests = len(r.rules.limits), numbers.tests
 	r.rules.limits = append(r.rules.limits, l)

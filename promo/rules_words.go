@@ -57,14 +57,14 @@ func (c *condition) plainly(q *RuleRequest) string {
 	case customerField, customerMetadata, customerSegment, customerHolds:
 		switch found := c.found(q); {
 		case found != notThere && found != notKnown:
-			return "It is not for this customer"
+			return "This customer is not eligible"
 		case c.subject == customerMetadata:
 			return c.name + "." + shortened(c.property) + " is " + found
 		default:
 			return c.name + " is " + found
 		}
 	case redemptionKey:
-		return "It is not for this way to sell"
+		return "It is not valid for this sales channel"
 	}
 	return ""
 }
@@ -147,9 +147,9 @@ func (c *condition) wanted() string {
 	case customerSegment:
 		return isOrIsNot(c.except) + "in " + strings.Join(firstOf(c.segments), " or ")
 	case customerHolds:
-		return isOrIsNot(c.except) + "the one to whom the code was given"
+		return isOrIsNot(c.except) + "the code's owner"
 	case redemptionTime:
-		return "a time that the rule names"
+		return "a time specified by the rule"
 	case lineMetadata, productMetadata:
 		text = quoted(c.property) + " " + text
 	case linePrice, lineQuantity:

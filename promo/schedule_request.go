@@ -34,7 +34,7 @@ func ReadSchedule(w *wire.Schedule) (s Schedule, err error) {
 			return s, err
 		}
 		if s.For.about() >= s.Every.about() {
-			return s, badSchedule("validity_timeframe.duration", "must be shorter than the interval, or the campaign is always open")
+			return s, badSchedule("validity_timeframe.duration", "must be shorter than the interval, or the campaign would always be active")
 		}
 	}
 	return s, nil
@@ -75,7 +75,7 @@ func readHours(field string, w *wire.DailyHours, before []DayHours) (h DayHours,
 		h.Until = daySeconds
 	}
 	if h.From >= h.Until {
-		return h, badSchedule(field+".expiration_time", "must be after start_time: hours that pass midnight are two entries, the first until 00:00")
+		return h, badSchedule(field+".expiration_time", "must be after start_time: split hours that cross midnight into two entries, the first ending at 00:00")
 	}
 	for i, other := range before {
 		if (h.Days == 0 || other.Days == 0 || h.Days&other.Days != 0) && h.From < other.Until && other.From < h.Until {
@@ -95,7 +95,7 @@ func readClock(field, text string) (seconds int64, err error) {
 		seconds = seconds*60 + int64(n)
 	}
 	if !ok {
-		return 0, badSchedule(field, "must be a time of the day, as 09:00 or 17:30")
+		return 0, badSchedule(field, "must be a time of day, such as 09:00 or 17:30")
 	}
 	if len(parts) == 2 {
 		seconds *= 60
@@ -141,7 +141,7 @@ func readSpan(field, text string) (s Span, err error) {
 		ok = ok && part == ""
 	}
 	if !ok {
-		return s, badSchedule(field, "must be an ISO 8601 duration of whole numbers, as PT1H, P1D or P2W")
+		return s, badSchedule(field, "must be an ISO 8601 duration with whole numbers, such as PT1H, P1D or P2W")
 	}
 	if length := s.about(); length < 1000 || length > spanMillisMax {
 		return s, badSchedule(field, "must be from a second to ten years")

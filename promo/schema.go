@@ -45,9 +45,9 @@ type schemaProperty struct {
 
 // schemaTypes are the types of a property, with the words for a value that is another.
 var schemaTypes = map[string]string{
-	"string": "must be a text", "number": "must be a number", "boolean": "must be true or false", "object": "must be an object",
-	"date": "must be a date like 2026-01-31", "datetime": "must be an instant like 2026-01-31T12:00:00Z",
-	"image_url": "must be an address that begins with https:// or http://", "geopoint": "must be latitude and longitude, like 48.40, 9.99",
+	"string": "must be a string", "number": "must be a number", "boolean": "must be true or false", "object": "must be an object",
+	"date": "must be a date like 2026-01-31", "datetime": "must be a timestamp like 2026-01-31T12:00:00Z",
+	"image_url": "must be a URL that begins with https:// or http://", "geopoint": "must be latitude and longitude, like 48.40, 9.99",
 }
 
 // SchemaPropertiesMax bounds what each write of an object costs.
@@ -69,7 +69,7 @@ func ReadSchema(properties wire.Raw, definedOnly bool) (*Schema, error) {
 			return nil, badFilter(at, "cannot be read: "+notRead(err))
 		}
 		if schemaTypes[p.Type] == "" {
-			return nil, badFilter(at+".type", "is "+quoted(p.Type)+"; known are "+strings.Join(slices.Sorted(maps.Keys(schemaTypes)), ", "))
+			return nil, badFilter(at+".type", "is "+quoted(p.Type)+"; valid values: "+strings.Join(slices.Sorted(maps.Keys(schemaTypes)), ", "))
 		}
 		s.properties[name] = p
 	}
@@ -116,7 +116,7 @@ func (p *schemaProperty) check(path string, value []byte, named func(string) *Sc
 	}
 	var list []json.RawMessage
 	if json.Unmarshal(value, &list) != nil {
-		return badFilter(path, "must be a list: the metadata schema says so")
+		return badFilter(path, "must be a list, according to the metadata schema")
 	}
 	for i := range list {
 		if err := p.checkOne(path+"["+strconv.Itoa(i)+"]", list[i], named); err != nil {
@@ -128,7 +128,7 @@ func (p *schemaProperty) check(path string, value []byte, named func(string) *Sc
 
 func (p *schemaProperty) checkOne(path string, value []byte, named func(string) *Schema) error {
 	if !p.hasType(value) {
-		return badFilter(path, schemaTypes[p.Type]+": the metadata schema says so")
+		return badFilter(path, schemaTypes[p.Type]+", according to the metadata schema")
 	}
 	switch p.Type {
 	case "object":
@@ -185,11 +185,11 @@ func (p *schemaProperty) checkText(path string, value []byte) error {
 	length := utf8.RuneCountInString(text)
 	switch {
 	case p.MinLength != nil && length < *p.MinLength:
-		return badFilter(path, "must have at least "+strconv.Itoa(*p.MinLength)+" characters: the metadata schema says so")
+		return badFilter(path, "must have at least "+strconv.Itoa(*p.MinLength)+" characters, according to the metadata schema")
 	case p.MaxLength != nil && length > *p.MaxLength:
-		return badFilter(path, "must have at most "+strconv.Itoa(*p.MaxLength)+" characters: the metadata schema says so")
+		return badFilter(path, "must have at most "+strconv.Itoa(*p.MaxLength)+" characters, according to the metadata schema")
 	case p.ExactLength != nil && length != *p.ExactLength:
-		return badFilter(path, "must have "+strconv.Itoa(*p.ExactLength)+" characters: the metadata schema says so")
+		return badFilter(path, "must have "+strconv.Itoa(*p.ExactLength)+" characters, according to the metadata schema")
 	}
 	return p.checkListed(path, value)
 }
@@ -207,7 +207,7 @@ func (p *schemaProperty) checkNumber(path string, value []byte) error {
 		{p.Gte, func(order int) bool { return order >= 0 }, "at least "},
 	} {
 		if limit, ok := readNumber(bound.limit.String()); ok && !bound.holds(n.compare(limit)) {
-			return badFilter(path, "must be "+bound.words+bound.limit.String()+": the metadata schema says so")
+			return badFilter(path, "must be "+bound.words+bound.limit.String()+", according to the metadata schema")
 		}
 	}
 	return p.checkListed(path, value)
@@ -223,7 +223,7 @@ func (p *schemaProperty) checkListed(path string, raw []byte) error {
 		})
 	}
 	if len(p.Eq) > 0 && !among(p.Eq) || among(p.Ne) {
-		return badFilter(path, "is none of the values that the metadata schema allows")
+		return badFilter(path, "is not one of the values allowed by the metadata schema")
 	}
 	return nil
 }

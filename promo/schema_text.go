@@ -11,7 +11,7 @@ func (s *Schema) FromText(name, text string) json.RawMessage {
 	quoted := func(text string) json.RawMessage {
 		value, err := json.Marshal(text)
 		if err != nil {
-			panic("a text has no JSON: " + err.Error())
+			panic("encode string: " + err.Error())
 		}
 		return value
 	}

@@ -46,7 +46,7 @@ func readScope(text []byte) (*Scope, error) {
 			return nil, err
 		}
 		if one.Order != SelectEvery || one.LineUnits != 0 || one.Units != 0 {
-			return nil, &wire.FieldError{Key: wire.KeyNotSupported, Field: field, Message: "has an effect or a limit: what is excluded is so with all its units"}
+			return nil, &wire.FieldError{Key: wire.KeyNotSupported, Field: field, Message: "cannot have an effect or a limit: exclusions apply to all units"}
 		}
 		s.Excluded = append(s.Excluded, one.Of...)
 	}
@@ -60,13 +60,13 @@ func readSelection(field string, w *wire.RuleTarget) (Selection, error) {
 	case err != nil:
 		return s, err
 	case t.ID == "" && t.SourceID == "":
-		return s, badRule(field+".id", "is required, or source_id: it names the product or SKU")
+		return s, badRule(field+".id", "is required unless source_id identifies the product or SKU")
 	case w.QuantityLimit.Or(1) < 1:
 		return s, badRule(field+".quantity_limit", "must be at least 1")
 	case w.AggregatedQuantityLimit.Or(1) < 1:
 		return s, badRule(field+".aggregated_quantity_limit", "must be at least 1")
 	case w.Repeat.Or(1) > 1:
-		return s, &wire.FieldError{Key: wire.KeyNotSupported, Field: field + ".repeat", Message: "is not carried out by this version: a discount says in buy what has to be bought"}
+		return s, &wire.FieldError{Key: wire.KeyNotSupported, Field: field + ".repeat", Message: "is not supported: specify required purchases in the discount's buy field"}
 	}
 	s.Of = []Target{t}
 	return s, nil

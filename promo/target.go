@@ -27,14 +27,14 @@ func ParseTarget(path, object, id, sourceID string) (Target, error) {
 	switch object {
 	case objectCollection:
 		if t.ID == "" {
-			return t, invalid(path+".id", "is required: it names the collection")
+			return t, invalid(path+".id", "is required to identify the collection")
 		}
 		t.SourceID = ""
 		return t, nil
 	case "", objectProduct, objectSKU:
 		return t, nil
 	}
-	return t, invalid(path+".object", "is no product, SKU or products_collection")
+	return t, invalid(path+".object", "must be a product, SKU or products_collection")
 }
 
 // Object gives the API's name for the sort of the target.
@@ -101,7 +101,7 @@ func validateTargets(path string, targets []Target) error {
 	for i := range targets {
 		t, at := &targets[i], path+"["+strconv.Itoa(i)+"]"
 		if t.ID == "" && t.SourceID == "" {
-			return invalid(at+".id", "is required, or source_id: it names the product or SKU")
+			return invalid(at+".id", "is required unless source_id identifies the product or SKU")
 		}
 		if err := validateText(at+".id", t.ID); err != nil {
 			return err

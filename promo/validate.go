@@ -30,7 +30,7 @@ func (d *Discount) validate() error {
 		return err
 	}
 	if !takes(d.Kind, d.Effect) {
-		return invalid("discount.effect", "type "+d.Kind.String()+" takes the effects "+effectsOf(d.Kind))
+		return invalid("discount.effect", "type "+d.Kind.String()+" supports the effects "+effectsOf(d.Kind))
 	}
 	if err := d.validateUnits(); err != nil {
 		return err
@@ -144,7 +144,7 @@ func (d *Discount) validateSize() error {
 	}
 	var b [DiscountBytesMax]byte
 	if n := len(AppendDiscount(b[:0], d)); n > DiscountBytesMax {
-		return invalid(longest, "is too long: the discount takes "+strconv.Itoa(n)+" bytes, and "+strconv.Itoa(DiscountBytesMax)+" are kept")
+		return invalid(longest, "is too long: the discount takes "+strconv.Itoa(n)+" bytes; the limit is "+strconv.Itoa(DiscountBytesMax))
 	}
 	return nil
 }
@@ -160,9 +160,9 @@ func validateText(field, text string) error {
 }
 
 func foreignField(name string, kind Kind) *wire.FieldError {
-	return invalid("discount."+name, "does not belong to type "+kind.String())
+	return invalid("discount."+name, "is not allowed with type "+kind.String())
 }
 
 func foreignToEffect(name string, effect Effect) *wire.FieldError {
-	return invalid("discount."+name, "does not belong to effect "+effect.String())
+	return invalid("discount."+name, "is not allowed with effect "+effect.String())
 }

@@ -26,7 +26,7 @@ func (s *store) open(now int64) error {
 		if _, missing := s.fs.Stat(s.dir); missing != nil {
 			return fmt.Errorf("open refusals: %w", err)
 		}
-		s.log.Warn("refusals: the name of the directory is not synced", "error", err)
+		s.log.Warn("refusals: failed to sync the directory", "error", err)
 	}
 	numbers, err := s.list()
 	if err != nil {
@@ -89,7 +89,7 @@ func (s *store) openFinishedLocked(number uint64, now int64) error {
 		s.finished = append(s.finished, g)
 		return nil
 	}
-	s.log.Warn("refusals: a file is damaged; what could be read of it is kept", "file", s.path(number))
+	s.log.Warn("refusals: a file is damaged; keeping its readable records", "file", s.path(number))
 	gap := Gap{From: int64(g.min) * minuteMillis, Until: (int64(g.max) + 1) * minuteMillis}
 	if g.max == 0 { // not even the beginning can be read
 		gap = Gap{From: int64(s.completeSince) * minuteMillis, Until: now}
@@ -132,7 +132,7 @@ func (s *store) openLastLocked(number uint64, now int64) error {
 // does not keep the node from starting: the next flush tries again.
 func (s *store) beginLocked(now int64) {
 	if err := s.rewriteLocked(now, &head{completeSince: s.completeSince, gaps: s.gaps}); err != nil {
-		s.log.Warn("refusals are not written yet; they are kept in memory meanwhile", "error", err)
+		s.log.Warn("decline counters are not written yet; buffering in memory", "error", err)
 	}
 }
 

@@ -27,9 +27,9 @@ func newMetrics(r *Recorder) *metrics {
 	}
 	m := &metrics{
 		notedTotal: prometheus.NewCounterVec(prometheus.CounterOpts(
-			opts("noted_total", "Refusals noted, by operation; up to one flush late.")), []string{"operation"}),
-		folded: counter("folded_total", "Refusals folded into campaign 0, because too many campaigns refused at once."),
-		lost:   counter("lost_total", "Refusals lost to the bound of distinct counters; not counted anywhere else."),
+			opts("noted_total", "Refusals (declined codes) by operation; delayed by up to one flush.")), []string{"operation"}),
+		folded: counter("folded_total", "Refusals attributed to campaign 0 because too many campaigns declined codes at once."),
+		lost:   counter("lost_total", "Refusals dropped at the limit of distinct counters and not counted elsewhere."),
 		flushSeconds: prometheus.NewHistogram(prometheus.HistogramOpts{Namespace: "scrip", Subsystem: "refusals",
 			Name: "flush_seconds", Help: "Seconds that one flush of the counters took.",
 			// From a small fsync on a fast disk to the stall after which the log itself

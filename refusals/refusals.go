@@ -127,9 +127,9 @@ func (r *Recorder) flush() {
 	r.store.metrics.flushed(time.Since(began), err)
 	switch {
 	case err != nil && !r.failing.Swap(true):
-		r.log.Warn("refusals are not written; they are kept in memory meanwhile", "error", err)
+		r.log.Warn("failed to write decline counters; buffering in memory", "error", err)
 	case err == nil && r.failing.Swap(false):
-		r.log.Info("refusals are written again")
+		r.log.Info("writing decline counters resumed")
 	}
 }
 

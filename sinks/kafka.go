@@ -109,7 +109,7 @@ func (k *kafkaSink) why(err error) error { return whyTopic(err, k.topic) }
 
 func whyTopic(err error, name string) error {
 	if errors.Is(err, kerr.UnknownTopicOrPartition) {
-		return fmt.Errorf("there is no topic %s: make one", name)
+		return fmt.Errorf("there is no topic %s: create it", name)
 	}
 	return err
 }
@@ -125,7 +125,7 @@ func (k *kafkaSink) Publish(ctx context.Context, m *Message) error {
 	k.alone.Lock()
 	defer k.alone.Unlock()
 	if err = k.produce(ctx, m); errors.Is(err, kerr.MessageTooLarge) {
-		return &Refusal{fmt.Sprintf("%d bytes are more than the queue takes", len(m.Body))}
+		return &Refusal{fmt.Sprintf("%d bytes exceeds the queue's message size limit", len(m.Body))}
 	}
 	return k.why(err)
 }

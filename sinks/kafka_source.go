@@ -152,7 +152,7 @@ func (k *kafkaSource) findMore(ctx context.Context) error {
 		return err
 	}
 	if id != k.id {
-		return fmt.Errorf("the topic %s was made anew", k.topic) // the next connection begins with it
+		return fmt.Errorf("the topic %s was recreated", k.topic) // the next connection begins with it
 	}
 	k.client.AddConsumePartitions(k.begin(partitions))
 	return nil

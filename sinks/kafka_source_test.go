@@ -66,7 +66,7 @@ func TestKafkaIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 	check(all, 0, 30)
 	_, all = next(t, reads(t, to, "another 0:5,1:5,2:5,3:5"), 30) // a topic that was made anew begins with its first record
 	check(all, 0, 30)
-	if _, err := (Opener{Dial: anywhere}).OpenSource(t.Context(), &Settings{Address: address, Subject: "other"}, From{Name: "src_1"}); err == nil || err.Error() != "there is no topic other: make one" {
+	if _, err := (Opener{Dial: anywhere}).OpenSource(t.Context(), &Settings{Address: address, Subject: "other"}, From{Name: "src_1"}); err == nil || err.Error() != "there is no topic other: create it" {
 		t.Errorf("%v", err)
 	}
 }

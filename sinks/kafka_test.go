@@ -136,7 +136,7 @@ func TestKafkaSaysWhatItNeeds(t *testing.T) {
 		for _, c := range []struct{ user, secret, subject, says string }{
 			{"scrip", "pass", "scrip", ""},
 			{"scrip", "wrong", "scrip", "connect: "},
-			{"scrip", "pass", "other", "there is no topic other: make one"},
+			{"scrip", "pass", "other", "there is no topic other: create it"},
 		} {
 			q, err := Open(t.Context(), &Settings{Address: address, User: c.user, Secret: c.secret, Subject: c.subject}, anywhere)
 			if err == nil {

@@ -80,9 +80,9 @@ func (n *natsSink) Publish(ctx context.Context, m *Message) error {
 	var api *jetstream.APIError
 	switch {
 	case errors.Is(err, jetstream.ErrNoStreamResponse):
-		return fmt.Errorf("no stream takes %s: make one for %s.>", subject, n.subject)
+		return fmt.Errorf("no stream captures %s: create one for %s.>", subject, n.subject)
 	case errors.Is(err, nats.ErrMaxPayload), errors.As(err, &api) && api.ErrorCode == messageTooLarge:
-		return &Refusal{fmt.Sprintf("%d bytes are more than the queue takes", len(m.Body))}
+		return &Refusal{fmt.Sprintf("%d bytes exceeds the queue's message size limit", len(m.Body))}
 	}
 	return withDenial(n.conn, err)
 }

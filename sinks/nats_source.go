@@ -32,7 +32,7 @@ type natsSource struct {
 }
 
 // errGap is for messages that were sent to nobody, or to a node that has read here before: they come to who begins anew.
-var errGap = errors.New("messages are missing that the consumer has sent: read them again")
+var errGap = errors.New("messages from the consumer were missed: rereading them")
 
 const (
 	// natsIdle is how long a consumer lasts that nobody reads: the next one begins where we say. Until then nobody else can
@@ -66,7 +66,7 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 	defer cancel()
 	name, err := js.StreamNameBySubject(ctx, subject)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
-		return fmt.Errorf("no stream has the subject %s: make one", subject)
+		return fmt.Errorf("no stream has the subject %s: create one", subject)
 	}
 	if err != nil {
 		return fmt.Errorf("find the stream: %w", err)
@@ -81,7 +81,7 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 		FilterSubject: subject, AckPolicy: jetstream.AckExplicitPolicy, AckWait: natsAnswer, MaxAckPending: -1, InactiveThreshold: natsIdle}
 	switch info.Config.Retention {
 	case jetstream.InterestPolicy: // without a consumer for a moment it would lose messages
-		return fmt.Errorf("the stream %s has the retention interest: use limits or workqueue", name)
+		return fmt.Errorf("the stream %s uses interest retention: use limits or workqueue", name)
 	case jetstream.LimitsPolicy:
 		n.contiguous = slices.Equal(info.Config.Subjects, []string{subject})
 		if seq, err := strconv.ParseUint(strings.TrimPrefix(from.Place, n.stream), 10, 64); err == nil {
@@ -91,10 +91,10 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 		}
 	}
 	if err := stream.DeleteConsumer(ctx, c.Durable); err != nil && !errors.Is(err, jetstream.ErrConsumerNotFound) {
-		return fmt.Errorf("end the consumer %s: %w", c.Durable, err)
+		return fmt.Errorf("delete the consumer %s: %w", c.Durable, err)
 	}
 	if n.consumer, err = stream.CreateConsumer(ctx, c); err != nil {
-		return fmt.Errorf("make the consumer %s: %w", c.Durable, err)
+		return fmt.Errorf("create the consumer %s: %w", c.Durable, err)
 	}
 	return nil
 }

@@ -139,6 +139,6 @@ func TestNATSSaysWhyItCannotBeRead(t *testing.T) {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}
-	f("commands", "the stream SHOP has the retention interest: use limits or workqueue")
-	f("other", "no stream has the subject other: make one")
+	f("commands", "the stream SHOP uses interest retention: use limits or workqueue")
+	f("other", "no stream has the subject other: create one")
 }

@@ -95,7 +95,7 @@ func TestNATSWithoutAStream(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer q.Close()
-	if err := q.Publish(t.Context(), &Message{ID: "ev_1", Type: "voucher.created"}); err == nil || !strings.Contains(err.Error(), "make one for scrip.>") {
+	if err := q.Publish(t.Context(), &Message{ID: "ev_1", Type: "voucher.created"}); err == nil || !strings.Contains(err.Error(), "create one for scrip.>") {
 		t.Error(err)
 	}
 }

@@ -32,12 +32,12 @@ var schemaName = regexp.MustCompile(`^[a-z_][a-z0-9_]{0,62}$`)
 func postgresConfig(s *Settings) (config *pgx.ConnConfig, encrypted bool, err error) {
 	u, err := url.Parse(s.Address)
 	if err != nil || u.User != nil {
-		return nil, false, errors.New("must be an address with neither name nor password: they are fields of their own")
+		return nil, false, errors.New("must be a URL without a user name or password: send them in their own fields")
 	}
 	mode := "verify-full"
 	for name, values := range u.Query() {
 		if name != "sslmode" || !(values[0] == "disable" || values[0] == "require" || values[0] == "verify-full") {
-			return nil, false, errors.New("may end with sslmode=verify-full, which is meant without it, sslmode=require or sslmode=disable, and with nothing else")
+			return nil, false, errors.New("can only have the parameter sslmode=verify-full (the default), sslmode=require or sslmode=disable")
 		}
 		mode = values[0]
 	}
@@ -46,13 +46,13 @@ func postgresConfig(s *Settings) (config *pgx.ConnConfig, encrypted bool, err er
 		return nil, false, errors.New("must name a database, as in postgres://db.internal:5432/warehouse")
 	}
 	if !schemaName.MatchString(s.Subject) {
-		return nil, false, fmt.Errorf("needs a subject that can be the name of a schema, such as %s, and not %q", DefaultSubject, s.Subject)
+		return nil, false, fmt.Errorf("needs a subject that is a valid schema name, such as %s, not %q", DefaultSubject, s.Subject)
 	}
 	u.RawQuery = url.Values{"sslmode": {mode}, "passfile": {""}, "servicefile": {""}}.Encode()
 	u.User = url.UserPassword(s.User, s.Secret)
 	config, err = pgx.ParseConfig(u.String())
 	if err != nil {
-		return nil, false, errors.New("is no address of a database")
+		return nil, false, errors.New("is not a database URL")
 	}
 	config.User, config.Password, config.Fallbacks = s.User, s.Secret, nil
 	config.ConnectTimeout, config.RuntimeParams = connectMax, map[string]string{"application_name": "scrip", "client_encoding": "UTF8"}
@@ -74,7 +74,7 @@ func openPostgres(ctx context.Context, s *Settings, sink string, dial Dial) (Tab
 	p := &postgres{conn: conn, schema: pgx.Identifier{s.Subject}.Sanitize(), sink: sink}
 	if err := p.migrate(ctx, s.Subject); err != nil {
 		p.Close()
-		return nil, fmt.Errorf("make the tables: %w", err)
+		return nil, fmt.Errorf("create the tables: %w", err)
 	}
 	return p, nil
 }
@@ -118,7 +118,7 @@ func (p *postgres) migrate(ctx context.Context, schema string) error {
 		case err == nil && sink != p.sink:
 			return fmt.Errorf("the schema %s belongs to the sink %s: choose another subject, or drop the schema", schema, sink)
 		case version > tablesVersion:
-			return fmt.Errorf("a later version of Scrip has made the tables in the schema %s", schema)
+			return fmt.Errorf("the tables in the schema %s were created by a newer version of Scrip", schema)
 		case version == tablesVersion:
 			return nil
 		}

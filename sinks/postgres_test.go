@@ -28,8 +28,8 @@ func TestAddressesOfDatabases(t *testing.T) {
 	t.Setenv("PGSSLMODE", "disable")
 	for address, want := range map[string]string{
 		"postgres://db.internal/warehouse": "", "postgresql://db.internal:5433/warehouse?sslmode=disable": "", "postgres://db.internal/warehouse?sslmode=require": "",
-		"postgres://db.internal": "must name a database", "postgres:///warehouse": "must name a database", "postgres://shop:x@db.internal/warehouse": "fields of their own",
-		"postgres://db.internal/warehouse?sslmode=prefer": "may end with sslmode", "postgres://db.internal/warehouse?sslrootcert=/etc/passwd": "may end with sslmode",
+		"postgres://db.internal": "must name a database", "postgres:///warehouse": "must name a database", "postgres://shop:x@db.internal/warehouse": "their own fields",
+		"postgres://db.internal/warehouse?sslmode=prefer": "can only have the parameter sslmode", "postgres://db.internal/warehouse?sslrootcert=/etc/passwd": "can only have the parameter sslmode",
 	} {
 		s := &Settings{Address: address, User: "shop", Subject: DefaultSubject}
 		if err := s.Check(); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {

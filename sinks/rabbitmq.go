@@ -80,7 +80,7 @@ func openRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 	go func() { // until the connection ends
 		for b := range blocks {
 			if b.Active {
-				pause(fmt.Errorf("the server takes no messages now: %s", b.Reason))
+				pause(fmt.Errorf("the broker is blocking messages: %s", b.Reason))
 			}
 		}
 		pause(nil)
@@ -125,7 +125,7 @@ func (r *rabbitSink) publish(ctx context.Context, ch *rabbitChannel, m *Message)
 	select {
 	case back, open := <-ch.returned:
 		if open {
-			return ch, fmt.Errorf("no queue gets %s from the exchange %s: bind one with this routing key, or with #", back.RoutingKey, r.exchange)
+			return ch, fmt.Errorf("no queue receives %s from the exchange %s: bind one with this routing key, or with #", back.RoutingKey, r.exchange)
 		}
 	default:
 	}
@@ -136,7 +136,7 @@ func (r *rabbitSink) publish(ctx context.Context, ch *rabbitChannel, m *Message)
 	case reason := <-ch.closed:
 		return nil, r.why(reason, m)
 	default:
-		return ch, errors.New("a queue behind the exchange takes no more messages: it is full")
+		return ch, errors.New("a queue bound to the exchange is full")
 	}
 }
 
@@ -146,9 +146,9 @@ func (r *rabbitSink) why(reason *amqp.Error, m *Message) error {
 	case reason == nil:
 		return amqp.ErrClosed
 	case reason.Code == amqp.NotFound:
-		return fmt.Errorf("there is no exchange %s: make one of the type topic, and bind a queue to it with the routing key #", r.exchange)
+		return fmt.Errorf("there is no exchange %s: create a topic exchange and bind a queue to it with the routing key #", r.exchange)
 	case reason.Code == amqp.ContentTooLarge, reason.Code == amqp.PreconditionFailed: // the size is the only thing about a message that it may not like
-		return &Refusal{fmt.Sprintf("%d bytes are more than the queue takes", len(m.Body))}
+		return &Refusal{fmt.Sprintf("%d bytes exceeds the queue's message size limit", len(m.Body))}
 	}
 	return reason
 }

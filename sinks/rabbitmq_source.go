@@ -81,7 +81,7 @@ func (r *rabbitSource) consume(ctx context.Context, name string) error {
 		err = r.consumeWith(ctx, name, nil)
 	}
 	if errors.As(err, &refused) && refused.Code == amqp.NotFound {
-		return fmt.Errorf("there is no queue %s: make one", r.queue)
+		return fmt.Errorf("there is no queue %s: create it", r.queue)
 	}
 	return err
 }
@@ -155,7 +155,7 @@ func (r *rabbitSource) awaitOthers(ctx context.Context) error {
 		select {
 		case <-again.C:
 		case <-ctx.Done():
-			return fmt.Errorf("somebody else reads the queue %s: messages would lose their order", r.queue)
+			return fmt.Errorf("the queue %s has another consumer, which would break message ordering", r.queue)
 		}
 	}
 }

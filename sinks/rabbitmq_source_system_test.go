@@ -45,7 +45,7 @@ func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 		}
 		next(t, in, 2)
 		if kind != "stream" {
-			want := "somebody else reads the queue " + kind + ": messages would lose their order"
+			want := "the queue " + kind + " has another consumer, which would break message ordering"
 			if _, err := (Opener{Dial: anywhere}).OpenSource(t.Context(), to, From{Name: "src_1"}); err == nil || err.Error() != want {
 				t.Errorf("%v, want %s", err, want)
 			}
@@ -71,7 +71,7 @@ func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 			readsAStreamThatIsMadeAnew(t, ch, to, place, all[0].Place)
 		}
 	}
-	if _, err := (Opener{Dial: anywhere}).OpenSource(t.Context(), &Settings{Address: "amqp://" + s.Addr, Subject: "other"}, From{Name: "src_1"}); err == nil || err.Error() != "there is no queue other: make one" {
+	if _, err := (Opener{Dial: anywhere}).OpenSource(t.Context(), &Settings{Address: "amqp://" + s.Addr, Subject: "other"}, From{Name: "src_1"}); err == nil || err.Error() != "there is no queue other: create it" {
 		t.Errorf("%v", err)
 	}
 }

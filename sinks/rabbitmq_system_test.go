@@ -57,9 +57,9 @@ func TestSystemRabbitMQ(t *testing.T) {
 		}
 	}
 
-	fails(publish("ev_1", "voucher.created", ""), "there is no exchange scrip: make one")
+	fails(publish("ev_1", "voucher.created", ""), "there is no exchange scrip: create a topic exchange")
 	ok(server.ExchangeDeclare("scrip", "topic", true, false, false, false, nil))
-	fails(publish("ev_1", "voucher.created", ""), "no queue gets voucher.created from the exchange scrip: bind one")
+	fails(publish("ev_1", "voucher.created", ""), "no queue receives voucher.created from the exchange scrip: bind one")
 	_, err = server.QueueDeclare("warehouse", true, false, false, false, nil)
 	ok(err)
 	ok(server.QueueBind("warehouse", "voucher.#", "scrip", false, nil))
@@ -93,14 +93,14 @@ func TestSystemRabbitMQ(t *testing.T) {
 	ok(err)
 	ok(server.QueueBind("small", "order.#", "scrip", false, nil))
 	ok(publish("ev_1", "order.created", ""))
-	fails(publish("ev_2", "order.created", ""), "it is full")
+	fails(publish("ev_2", "order.created", ""), "exchange is full")
 
 	s.Call("rabbit_disk_monitor set_disk_free_limit [1000000000000000000]")
 	await.Until(t, "the alarm has reached the connection", func() bool { // until then the server rightly takes messages
 		err = publish("ev_3", "voucher.created", "")
 		return err != nil
 	})
-	fails(err, "the server takes no messages now: low on disk")
+	fails(err, "the broker is blocking messages: low on disk")
 	q.Close()
 	s.Call("rabbit_disk_monitor set_disk_free_limit [1000]")
 	q, err = Open(t.Context(), to, anywhere)

@@ -71,7 +71,7 @@ type scheme struct{ name, port string }
 
 // kinds are all of them. docs/guides/webhooks.md has the same table, and web/src/text/sinks.ts says what each needs.
 var kinds = []kind{
-	{"NATS JetStream", scheme{"nats", "4222"}, scheme{"tls", "4222"}, "what subjects begin with", openNATS, readNATS},
+	{"NATS JetStream", scheme{"nats", "4222"}, scheme{"tls", "4222"}, "the subject prefix", openNATS, readNATS},
 	{"RabbitMQ", scheme{"amqp", "5672"}, scheme{"amqps", "5671"}, "the exchange", openRabbitMQ, readRabbitMQ},
 	{"Kafka", scheme{"kafka", "9092"}, scheme{"kafkas", "9093"}, "the topic", openKafka, readKafka},
 }
@@ -109,7 +109,7 @@ func (s *Settings) servers() (*kind, []*url.URL, error) {
 		to, err := url.Parse(name + "://" + host + "/" + path)
 		switch {
 		case err == nil && to.User != nil:
-			return nil, nil, errors.New("must have neither name nor password: they are fields of their own")
+			return nil, nil, errors.New("must not contain a user name or password: send them in their own fields")
 		case err != nil || to.Hostname() == "" || to.RawQuery != "":
 			return nil, nil, errAddress
 		}
@@ -126,7 +126,7 @@ func (s *Settings) SameSystem(other *Settings) bool {
 	return errA == nil && errB == nil && a == b
 }
 
-var errSubject = errors.New("must be words with points between them, such as shop.scrip")
+var errSubject = errors.New("must be dot-separated words, such as shop.scrip")
 
 // CheckSubject returns why messages cannot be named so.
 func CheckSubject(text string) error {

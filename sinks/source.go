@@ -69,7 +69,7 @@ func StreamOf(place string) string {
 }
 
 // errTables is for who wants to read a database.
-var errTables = errors.New("must be that of a queue: nats://, amqp:// or kafka://")
+var errTables = errors.New("must be a queue URL: nats://, amqp:// or kafka://")
 
 // CheckSource returns why no messages can come from there.
 func (s *Settings) CheckSource() error {

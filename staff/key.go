@@ -54,7 +54,7 @@ func scoped(scopes []string, in Area) (most Right) {
 func ParseScope(scope string) (Area, Right, error) {
 	name, how, narrowed := strings.Cut(scope, ":")
 	if narrowed && how != Read.String() {
-		return 0, None, fmt.Errorf("%q is no scope: behind the colon there can be \"read\"", scope)
+		return 0, None, fmt.Errorf(`%q is not a scope: only "read" is allowed after the colon`, scope)
 	}
 	names := make([]string, 0, len(areaNames))
 	for _, a := range Areas() {
@@ -66,5 +66,5 @@ func ParseScope(scope string) (Area, Right, error) {
 		}
 		names = append(names, a.String())
 	}
-	return 0, None, fmt.Errorf("%q is no scope: there are %s, each also with \":read\" behind it", scope, strings.Join(names, ", "))
+	return 0, None, fmt.Errorf(`%q is not a scope; valid scopes: %s, each with an optional ":read" suffix`, scope, strings.Join(names, ", "))
 }

@@ -36,13 +36,13 @@ func CheckPassword(password string, own ...string) error {
 	case chars > PasswordCharsMax:
 		return fmt.Errorf("must have at most %d characters", PasswordCharsMax)
 	case strings.Count(password, password[:1]) == len(password):
-		return errors.New("must not repeat one character")
+		return errors.New("must not be a single repeated character")
 	}
 	lower := strings.ToLower(password)
 	for _, known := range append(own, "password", "passwort", "1234567890", "qwertyuiop", "qwertzuiop") {
 		known = strings.ToLower(known)
 		if len(known) >= 4 && strings.Contains(lower, known) && len(lower)-len(known) < PasswordCharsMin/2 {
-			return errors.New("can be guessed: it is hardly more than a name or a common word")
+			return errors.New("is too easy to guess: avoid names and common words")
 		}
 	}
 	return nil

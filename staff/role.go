@@ -51,7 +51,7 @@ func ParseRole(name string) (Role, error) {
 			return r, nil
 		}
 	}
-	return 0, fmt.Errorf("%q is no role: there are owner, admin, marketer, support, finance, analyst, till and auditor", name)
+	return 0, fmt.Errorf("%q is not a role; valid roles: owner, admin, marketer, support, finance, analyst, till and auditor", name)
 }
 
 // Area is what a right is about.

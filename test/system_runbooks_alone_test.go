@@ -55,7 +55,7 @@ func TestSystemRunbooksOfOneServer(t *testing.T) {
 		return err == nil
 	})
 	once := s.once("n1")
-	if _, err := once.CreateVoucher(t.Context(), "EARLY", &card); !client.Is(err, wire.KeyUnavailable) || !strings.Contains(err.Error(), "end the recovery") {
+	if _, err := once.CreateVoucher(t.Context(), "EARLY", &card); !client.Is(err, wire.KeyUnavailable) || !strings.Contains(err.Error(), "leave recovery mode") {
 		t.Errorf("a change before the operator has compared it: %v", err)
 	}
 	s.kill("n1")

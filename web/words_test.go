@@ -23,7 +23,7 @@ func TestReleasedKeysAndPlaceholders(t *testing.T) {
 		t.Fatal(err)
 	}
 	released := readPages(t, "testdata/words-v1.2.0.json.gz")
-	released.Server = nil // keyed by server messages, not by UI keys
+	released.Server = nil // covered by TestReleasedMessageKeys
 	file, err := json.Marshal(released)
 	if err != nil {
 		t.Fatal(err)

@@ -34,7 +34,7 @@ func CheckAddress(addr netip.Addr, own []netip.Prefix) error {
 	}
 	within := func(network string) bool { return netip.MustParsePrefix(network).Contains(addr) }
 	if !addr.IsValid() || slices.ContainsFunc(reserved, within) || addr.Is6() && !within(global) {
-		return fmt.Errorf("%s is no public address: whoever runs the server can allow its network with --webhook-networks", addr)
+		return fmt.Errorf("%s is not a public address: an operator can allow its network with --webhook-networks", addr)
 	}
 	return nil
 }
@@ -44,7 +44,7 @@ func checkUnencrypted(addr netip.Addr, own []netip.Prefix) error {
 	if isOwn(addr, own) {
 		return nil
 	}
-	return fmt.Errorf("%s is in none of the --webhook-networks: others get events with TLS alone", plain(addr))
+	return fmt.Errorf("%s is not in --webhook-networks, so TLS is required", plain(addr))
 }
 
 func isOwn(addr netip.Addr, own []netip.Prefix) bool {

@@ -44,7 +44,7 @@ type Refusal struct {
 	text  string
 }
 
-func (r *Refusal) Error() string { return "the receiver answered " + r.text }
+func (r *Refusal) Error() string { return "the endpoint returned " + r.text }
 
 // Sender is ready for some goroutines at once.
 type Sender struct {
@@ -102,9 +102,9 @@ func (s *Sender) CheckURL(text string) error {
 	own := *s.own.Load()
 	switch {
 	case err != nil || u.Host == "" || u.Hostname() == "":
-		return errors.New("must be an address such as https://shop.example/hooks")
+		return errors.New("must be a URL such as https://shop.example/hooks")
 	case u.User != nil:
-		return errors.New("must have no password: the signature says who sends")
+		return errors.New("must not contain a password: verify the signature instead")
 	case u.Scheme != "https" && (u.Scheme != "http" || len(own) == 0):
 		return errors.New("must begin with https://")
 	}

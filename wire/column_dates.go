@@ -24,7 +24,7 @@ func ParseDates(cells []string, zone *time.Location) (times []Time, unclear stri
 	}
 	times = make([]Time, len(cells))
 	if open != "" && bits.OnesCount(uint(orders)) != 1 {
-		return times, fmt.Sprintf("%q may be two days", open)
+		return times, fmt.Sprintf("%q is an ambiguous date", open)
 	}
 	for i, cell := range cells {
 		if w, none, wrong := parseDate(cell); cell != "" && !none && wrong == "" {

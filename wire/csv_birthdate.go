@@ -22,15 +22,15 @@ func BirthdateIn(cell, order string) (date, wrong string) {
 	case none:
 		return "", ""
 	case no != "":
-		return "", "is no date that can be read" + write
+		return "", "is not a recognized date" + write
 	case !w.instant.IsZero():
 		return w.instant.Format("2006-01-02"), ""
 	case w.several():
-		return "", "could be two days" + write
+		return "", "is an ambiguous date" + write
 	}
 	d := w.in(w.orders & -w.orders)
 	if !strings.Contains(cell, fmt.Sprint(d.year)) {
-		return "", "has a year of two digits" + write
+		return "", "has a two-digit year" + write
 	}
 	return fmt.Sprintf("%04d-%02d-%02d", d.year, d.month, d.day), ""
 }

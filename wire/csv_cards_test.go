@@ -10,7 +10,7 @@ func TestListsOfCardsHaveMoney(t *testing.T) {
 		shopList(t, name+",Value,Expires\nA,€50,2028-12-31\nB,10%,\n", "A=5000/5000 2029-01-01 B-10%")
 		shopList(t, name+",Value (€),Used (€)\nA,50,12.50\n", "A=3750/5000")
 		shopList(t, name+",Value,Unit\nA,50,EUR\nB,10,%\n", "A=5000/5000 B-10%")
-		shopList(t, name+",Value\nA,50\n", `(Value is "50", and nothing says of what…`)
+		shopList(t, name+",Value\nA,50\n", `(Value is "50", without a unit…`)
 	}
 	shopList(t, "Gift card code,Value,Unit\nA,50,EUR\n", "A=5000/5000")
 	shopList(t, "Card number,Type,Value\nA,AMOUNT,500\n", "A-500") // as docs/reference/import-formats.md has it
@@ -35,9 +35,9 @@ func TestThousandsOfMoneyWithoutCents(t *testing.T) {
 	is(AmountsMajor, "A,2.000\nB,500\n", thousand+" B=50000/50000")
 	is("", "A,2.000\nB,3.500 Ft\n", thousand+" B=350000/350000")
 	is(AmountsMajor, "A,2000.000\nB,500.000\n", thousand+" B=50000/50000") // of a database
-	is("", "A,2.000\nB,500\n", `refused: Value is "2.000" in line 2, and no row tells in which unit money is. Say it with --amounts major for 2000.00 HUF, or --amounts minor for 20.00 HUF`)
-	is("", "A,2.000 Ft\nB,\"3,000 Ft\"\n", `refused: Value is "2.000 Ft" in line 2, which may be a thousand or a fraction. Write the column without thousands marks, and fractions with a point`)
-	shopList(t, "Gift card code,Value\nA,€2.000\n", `refused: Value is "€2.000" in line 2, which may be a thousand…`)
+	is("", "A,2.000\nB,500\n", `refused: Value is "2.000" in line 2, and the unit of amounts is ambiguous. Use --amounts major for 2000.00 HUF, or --amounts minor for 20.00 HUF`)
+	is("", "A,2.000 Ft\nB,\"3,000 Ft\"\n", `refused: Value is "2.000 Ft" in line 2, which has an ambiguous separator. Remove thousands separators from the column and use a decimal point`)
+	shopList(t, "Gift card code,Value\nA,€2.000\n", `refused: Value is "€2.000" in line 2, which has an ambiguous separator…`)
 	shopList(t, "Gift card code,Value\nA,\"1.250,-\"\nB,\"50,-\"\n", "A=125000/125000 B=5000/5000")
 	shopList(t, "code,discount_type,value\nA,AMOUNT,\"50,-\"\n", "A-5000")
 }
@@ -58,7 +58,7 @@ func TestYearsOfTwoDigits(t *testing.T) {
 	}
 	const first, last = "A-10% 2027-02-01", "A-10% 2031-01-28"
 	ask := func(header, cell, dmy, ymd string) string {
-		return "refused: " + header + ` is "` + cell + `" in line 2, and the other rows do not tell which number is the month. Say it with --dates dmy for ` + dmy + " or --dates ymd for " + ymd
+		return "refused: " + header + ` is "` + cell + `" in line 2, and the date format is ambiguous. Use --dates dmy for ` + dmy + " or --dates ymd for " + ymd
 	}
 	for _, cell := range []string{"27.01.31.", "27.01.31"} {
 		is(dates(DatesYMD), "Lejárat", "A,10%,"+cell+"\n", first)
@@ -74,7 +74,7 @@ func TestYearsOfTwoDigits(t *testing.T) {
 	is(utcEuros(), "Expires", "A,10%,27.01.31.\nB,10%,2028.02.29.\n", first+" B-10% 2028-03-01")
 	is(utcEuros(), "Expires", "A,10%,27.01.31.\nB,10%,29.02.2028.\n", last+" B-10% 2028-03-01")
 	is(utcEuros(), "Start,Expires", "A,10%,2027.01.01.,27.01.31.\n", "A-10% 2027-01-01 2027-02-01")
-	is(utcEuros(), "Gültig bis", "A,10%,31.12.26\nB,10%,10.01.10\nC,10%,31.02.26\n", `A-10% 2027-01-01 B-10% 2010-01-11 (Gültig bis is "31.02.26", which is no day of the calendar)`)
+	is(utcEuros(), "Gültig bis", "A,10%,31.12.26\nB,10%,10.01.10\nC,10%,31.02.26\n", `A-10% 2027-01-01 B-10% 2010-01-11 (Gültig bis is "31.02.26", which is not a valid calendar date)`)
 }
 
 // Without this 10 is a number of nothing where the column beside it says per cent in another language.

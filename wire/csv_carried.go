@@ -49,7 +49,7 @@ func csvUsedBy(row *csvRow, cell string) *FieldError {
 
 func csvEmail(row *csvRow, cell string) *FieldError {
 	if row.how != nil && !isPlaceholder(cell) && !strings.Contains(cell, "@") {
-		return says(cell, "is no e-mail address: a name belongs into holder_source_id")
+		return says(cell, "is not an email address: put names in holder_source_id")
 	}
 	return csvPerson(TextBytesMax, func(p *Person) *string { return &p.Email })(row, cell)
 }

@@ -103,7 +103,7 @@ func (row *csvRow) settle() (bad *FieldError) {
 		}
 		v, wrong := row.how.money(&m.figure, currency)
 		if hasWord(" minimum_order_amount maximum_order_amount ", m.column.name) && row.isForeign(&m.figure, currency) {
-			wrong = "is in another currency than conditions on orders, which are in " + row.how.Currency + ": leave it out, or write it in that"
+			wrong = "is not in " + row.how.Currency + ", the currency of order conditions: convert or remove it"
 		}
 		if wrong != "" && bad == nil {
 			bad = under(m.column.header, says(m.cell, wrong))
@@ -173,21 +173,21 @@ func exponent(currency string) int {
 // money is an amount in minor units.
 func (u *understanding) money(f *numeral, currency string) (v int64, wrong string) {
 	if f.percent {
-		return 0, "is no amount of money"
+		return 0, "is not a valid amount"
 	}
 	if f.currency != "" {
 		switch all := currenciesOf(f.currency); {
 		case all == "" && monthOf(strings.ToLower(strings.Trim(f.currency, ".- "))) > 0:
-			return 0, "is a date, as a spreadsheet makes of 12.50: write the original number"
+			return 0, "is a date, probably converted by a spreadsheet from a value like 12.50: enter the original number"
 		case all == "":
-			return 0, "has words beside the number that are no known currency: write its code there, such as " + cmp.Or(currency, "EUR")
+			return 0, "has an unrecognized currency: use a currency code, such as " + cmp.Or(currency, "EUR")
 		case currency != "" && !hasWord(all, currency):
-			return 0, "is not in " + currency + ": write it in " + currency + ", or name the currency of a card in the column currency"
+			return 0, "is not in " + currency + ": convert it to " + currency + ", or set the card's currency in the column currency"
 		}
 	}
 	d, ok := u.decimal(f)
 	if !ok {
-		return 0, "may be a thousand or a fraction: write it without thousands marks"
+		return 0, "has an ambiguous separator: remove thousands separators"
 	}
 	major := (f.major || u.Amounts == AmountsMajor && !f.cents) && !f.isSmall()
 	if major {
@@ -196,9 +196,9 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 		v, ok = u.smallest(d, currency)
 	}
 	if !ok && major {
-		return 0, fmt.Sprintf("has more decimals than %s has, or is too large", currency)
+		return 0, fmt.Sprintf("has more decimals than %s allows, or is too large", currency)
 	} else if !ok {
-		return 0, "is no whole number of the smallest unit of " + currency
+		return 0, "is not a whole number in minor units of " + currency
 	}
 	return v, ""
 }
@@ -235,7 +235,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 		f.currency = row.unit
 	}
 	if row.discountType == "" && (kind == VoucherDiscount || kind == "") {
-		return under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is %q, and nothing says of what: write 10 %% or 10 %s, or call the column gift_amount if these are cards", shown(row.value), cmp.Or(currency, "EUR")))
+		return under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is %q, without a unit: write 10 %% or 10 %s, or rename the column to gift_amount for gift cards", shown(row.value), cmp.Or(currency, "EUR")))
 	}
 	f.in(currency)
 	f.cents, f.major, f.byPeople = row.valued.cents, row.valued.fixed, row.inWords || row.negative != ""
@@ -277,10 +277,10 @@ func (row *csvRow) implyDiscount(f *numeral) {
 // percent reads hundredths of a per cent.
 func (u *understanding) percent(f *numeral, column, cell string, line int) (v int64, wrong string) {
 	if f.currency != "" && currenciesOf(f.currency) == "" {
-		return 0, "has letters that are no part of a number"
+		return 0, "contains non-numeric characters"
 	}
 	if f.currency != "" {
-		return 0, "is money, and the discount is in per cent"
+		return 0, "is an amount, but the discount is a percentage"
 	}
 	if u.studying {
 		u.weighNumber(f, column, cell, line, false)
@@ -354,9 +354,9 @@ func (row *csvRow) status(cell string) *FieldError {
 	case hasWord(vocabulary.NotYetStates, foldName(cell)):
 		row.notYet = true
 	case hasWord(vocabulary.MovedStates, word):
-		return says(cell, "says that another card has the money or the uses of this one: leave the row out")
+		return says(cell, "indicates that the balance or uses were transferred to another card: remove the row")
 	default:
-		return says(cell, "is not understood: say true or false in the column active")
+		return says(cell, "is not recognized: use true or false in the column active")
 	}
 	return nil
 }
@@ -382,5 +382,5 @@ func csvUsesEarly(_ *csvRow, cell string) *FieldError {
 	if saysNothing(cell, true) {
 		return nil
 	}
-	return notSupported("", "says that the code was used (%s), and a new one is unused", shown(cell))
+	return notSupported("", "indicates that the code was used (%s), but a new code must be unused", shown(cell))
 }

@@ -73,21 +73,21 @@ func TestMoneyHasOneMeaningInAFile(t *testing.T) {
 	is("50,00|12,5", "5000 1250")
 	is("1.250,00|3,5", "125000 350")
 	is("1 250,50|1.000", "125050 100000")
-	is("$10", "(gift amount is \"$10\", which is not in EUR: write it in EUR, or name the currency of a card in the column currency)")
+	is("$10", "(gift amount is \"$10\", which is not in EUR: convert it to EUR, or set the card's currency in the column currency)")
 	is("10 €|2,50€|EUR 3", "1000 250 300")
 	is("1'250.50|0", "125050 0")
 	is("50.00|25.00", "--amounts major for 50.00 EUR, or --amounts minor for 0.50 EUR")
 	is("5000.0", "--amounts major for 5000.00 EUR, or --amounts minor for 50.00 EUR")
-	is("1,250", "may be a thousand or a fraction")
-	is("12.5051|1", `(gift amount is "12.5051", which has more decimals than EUR has, or is too large) 100`)
+	is("1,250", "has an ambiguous separator")
+	is("12.5051|1", `(gift amount is "12.5051", which has more decimals than EUR allows, or is too large) 100`)
 	is("0.00|0", "0 0")
-	is("4.4E+11", `(gift amount is "4.4E+11", which was shortened by a spreadsheet, which lost its last digits: format the column as a number without decimals, and save again)`)
+	is("4.4E+11", `(gift amount is "4.4E+11", which was truncated by a spreadsheet: format the column as a number without decimals and save again)`)
 	is("1.250E+01|3", "1250 300")
 	is("1,250e+01|1.25E1|3.0E2", "1250 1250 30000")
 	is("1.250000e+01|5.000E-01", "1250 50")
-	is("12.50|1.25E+01", `1250 (gift amount is "1.25E+01", which was shortened by a spreadsheet, which lost its last digits: format the column as a number without decimals, and save again)`)
+	is("12.50|1.25E+01", `1250 (gift amount is "1.25E+01", which was truncated by a spreadsheet: format the column as a number without decimals and save again)`)
 	is("１２５０|５００", "1250 500")
-	is("１２．５０|３|￥５", `1250 300 (gift amount is "￥５", which is not in EUR: write it in EUR, or name the currency of a card in the column currency)`)
+	is("１２．５０|３|￥５", `1250 300 (gift amount is "￥５", which is not in EUR: convert it to EUR, or set the card's currency in the column currency)`)
 	is("١٢٫٥٠|١٬٢٥٠|٣", "1250 125000 300")
 	is("१२.५०|３　€", "1250 300")
 	is("-5|5", `(gift amount is "-5", which must not be negative) 5`)
@@ -114,8 +114,8 @@ func TestMoneyHasOneMeaningInAFile(t *testing.T) {
 
 // Without this the rows that an import rejected become codes when the wrong file is chosen.
 func TestAListOfRejectsHasNoCodes(t *testing.T) {
-	got := understood(t, RejectsHeader+"\n3,Total,invalid_payload,is the sum\n", euros(), func(v *VoucherImport) string { return v.Code })
-	if !strings.Contains(got, "no list of codes") {
+	got := understood(t, RejectsHeader+"\n3,Total,invalid_payload,is the total\n", euros(), func(v *VoucherImport) string { return v.Code })
+	if !strings.Contains(got, "not a file of codes") {
 		t.Error(got)
 	}
 }
@@ -140,7 +140,7 @@ func TestPerCentIsNoMoney(t *testing.T) {
 	is("A,PERCENT,\"12,5\"\nB,,10 %\nC,percentage,10%\n", "PERCENT1250 0 PERCENT1000 0 PERCENT1000 0")
 	is("A,,15\n", "PERCENT1500 0")
 	is("A,,5 €\n", "AMOUNT0 500")
-	is("A,PERCENT,0.1\nB,PERCENT,0.25\n", "refused: value is \"0.1\" in line 2, and no per cent of the file")
+	is("A,PERCENT,0.1\nB,PERCENT,0.25\n", "refused: value is \"0.1\" in line 2, and no percentage in the file")
 	is("A,PERCENT,0.5\nB,PERCENT,5\n", "PERCENT50 0 PERCENT500 0")
 }
 
@@ -165,16 +165,16 @@ func TestDatesHaveOneFormInAColumn(t *testing.T) {
 	is("01/02/2026|31/12/2026", second+" "+last)
 	is("02/01/2026|12/31/2026", second+" "+last)
 	is("05/05/2026", "2026-05-05T22:00:00.000Z")
-	is("01/02/2026|03/04/2026", `expiration date is "01/02/2026" in line 2, and the other rows do not tell which number is the month. Say it with --dates dmy for 2026-02-01 or --dates mdy for 2026-01-02`)
+	is("01/02/2026|03/04/2026", `expiration date is "01/02/2026" in line 2, and the date format is ambiguous. Use --dates dmy for 2026-02-01 or --dates mdy for 2026-01-02`)
 	is("31/12/2026|12/31/2026|01/02/2026", "--dates")
 	is("2026-12-31 23:59:59|2026-12-31T23:59:59|2026-12-31 11:59:59 PM|2026-12-31T23:59:59+01:00|2026-12-31 17:59:59 -0500|1798757999", strings.TrimSpace(strings.Repeat("2026-12-31T22:59:59.000Z ", 6)))
-	is("31/02/2026", `(expiration date is "31/02/2026", which is no day of the calendar)`)
-	is("soon", `(expiration date is "soon", which is no date that can be read: write it like 2026-11-23, or 2026-11-23T10:00:00Z)`)
+	is("31/02/2026", `(expiration date is "31/02/2026", which is not a valid calendar date)`)
+	is("soon", `(expiration date is "soon", which is not a recognized date: write it like 2026-11-23, or 2026-11-23T10:00:00Z)`)
 	is("0000-00-00 00:00:00|never|00/00/0000|00.00.00|0", "    ")
-	is("01.01.1970 01:00:00|31.12.2026", "(expiration date is \"01.01.1970 01:00:00\", which is what programs write where there is no date: leave the cell empty for a code that does not end) "+last)
+	is("01.01.1970 01:00:00|31.12.2026", "(expiration date is \"01.01.1970 01:00:00\", which is a placeholder date: leave the cell empty for a code that never expires) "+last)
 	is("1970-01-01T12:00:00.000Z", "1970-01-01T12:00:00.000Z")
-	is("1970-01-01T00:00:00Z", `(expiration date is "1970-01-01T00:00:00Z", which is what programs write where there is no date: leave the cell empty for a code that does not end)`)
-	is("46387|46387,9166666667|46387.99999|46387.92", last+" 2026-12-31T21:00:00.000Z 2026-12-31T22:59:59.000Z (expiration date is \"46387.92\", which is no date that can be read: write it like 2026-11-23, or 2026-11-23T10:00:00Z)")
+	is("1970-01-01T00:00:00Z", `(expiration date is "1970-01-01T00:00:00Z", which is a placeholder date: leave the cell empty for a code that never expires)`)
+	is("46387|46387,9166666667|46387.99999|46387.92", last+" 2026-12-31T21:00:00.000Z 2026-12-31T22:59:59.000Z (expiration date is \"46387.92\", which is not a recognized date: write it like 2026-11-23, or 2026-11-23T10:00:00Z)")
 	if got := understood(t, "code,start,end\nA,01/02/2026,31/12/2026\n", euros(), func(v *VoucherImport) string { return v.StartDate.String() }); got != "2026-01-31T23:00:00.000Z" {
 		t.Errorf("the end settles the start: %s", got)
 	}
@@ -235,7 +235,7 @@ func FuzzCells(f *testing.F) {
 // Without this whoever obeys the message makes the money of a card that was moved to another one twice.
 func TestCardsThatWereMovedToOthers(t *testing.T) {
 	const file = "code,gift_balance,status\nA,1250,active\nB,1250,Transferred\n"
-	if got := understood(t, file, euros(), func(v *VoucherImport) string { return v.Code }); !strings.HasPrefix(got, "A (") || !strings.Contains(got, "leave the row out") {
+	if got := understood(t, file, euros(), func(v *VoucherImport) string { return v.Code }); !strings.HasPrefix(got, "A (") || !strings.Contains(got, "remove the row") {
 		t.Error(got)
 	}
 }

@@ -39,7 +39,7 @@ func (r *CSVReader) recognise() string {
 	text := string(head)
 	switch {
 	case strings.HasPrefix(text, "PK\x03\x04"):
-		return "this is a workbook and no text: save it as CSV UTF-8"
+		return "this is a workbook, not a text file: save it as CSV UTF-8"
 	case strings.HasPrefix(text, "\xff\xfe"), strings.HasPrefix(text, "\xfe\xff"):
 		return "this is text in UTF-16: save it as CSV UTF-8"
 	}
@@ -100,8 +100,8 @@ func (v *VoucherCSV) Count() (rows int64, err error) {
 			if i < len(cells) && fractional(cells[i]) && !(v.columns[i].name == "value" && slices.ContainsFunc(kinds, func(k int) bool {
 				return k < len(cells) && strings.EqualFold(strings.TrimSpace(cells[k]), DiscountPercent)
 			})) {
-				return rows, v.bad(fmt.Sprintf("%s is %q: money is in whole numbers of the smallest unit, 1250 for 12.50. "+
-					"Write the whole column so; nothing was imported", v.columns[i].header, shown(cells[i])))
+				return rows, v.bad(fmt.Sprintf("%s is %q: amounts must be whole numbers in minor units, "+
+					"1250 for 12.50. Convert the whole column; nothing was imported", v.columns[i].header, shown(cells[i])))
 			}
 		}
 		v.weigh(cells)

@@ -57,7 +57,7 @@ func setterOf(name string) func(*csvRow, string) *FieldError {
 // csvRule is for the id of a validation rule that the code has for itself.
 func csvRule(r *csvRow, cell string) *FieldError {
 	if len(cell) > IDBytesMax {
-		return fieldErr(KeyInvalidPayload, "", "is too long for the id of a validation rule")
+		return fieldErr(KeyInvalidPayload, "", "is too long for a validation rule ID")
 	}
 	if cell != "" {
 		r.out.ValidationRules = []string{cell}
@@ -112,7 +112,7 @@ func csvRefused(_ *csvRow, cell string) *FieldError {
 	if saysNothing(cell, true) {
 		return nil
 	}
-	return notSupported("", "says %q, which is not carried out by this version and cannot be ignored", shown(cell))
+	return notSupported("", "is %q, which is not supported and cannot be ignored", shown(cell))
 }
 
 // csvUnknown is for a column whose name says that it restricts a code, in words that
@@ -124,9 +124,9 @@ func csvUnknown(zeros bool) func(*csvRow, string) *FieldError {
 		}
 		known := ""
 		if zeros {
-			known = ", such as redemption_quantity for how often a code can be used"
+			known = ", such as redemption_quantity for the usage limit"
 		}
-		return notSupported("", "says %q, which may limit, end or spend the code, and is not understood: use a name that is%s, or put it into metadata", shown(cell), known)
+		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the column is not recognized: use a supported name%s, or move it to metadata", shown(cell), known)
 	}
 }
 
@@ -150,8 +150,8 @@ func csvWhichAmount(_ *csvRow, cell string) *FieldError {
 	if saysNothing(cell, true) {
 		return nil
 	}
-	return notSupported("", "says %q, and not of what: call the column discount for what a code takes off, gift_amount for what a card is worth, gift_balance for what a card has left, discount_amount_limit for the most that a discount "+
-		"takes off, or minimum_order_amount for the least that an order must cost", shown(cell))
+	return notSupported("", "is %q, which is ambiguous: rename the column to discount, gift_amount (initial balance), "+
+		"gift_balance (remaining balance), discount_amount_limit (maximum discount) or minimum_order_amount", shown(cell))
 }
 
 // csvLeftOrUsed is for a column whose name says that it has what is left or what was used, and not of what.
@@ -160,8 +160,8 @@ func csvLeftOrUsed(zeros bool) func(*csvRow, string) *FieldError {
 		if saysNothing(cell, !zeros) || row.saysWhen(cell) || row.usedOf(cell) {
 			return nil
 		}
-		return notSupported("", "says %q, which may be what is left or what was used, and is not understood: call the column gift_balance for the money "+
-			"that a card has left, redeemed_quantity for how often a code was used, uses_left for how often it still can be, or redemption_quantity for how often in all", shown(cell))
+		return notSupported("", "is %q, which may mean remaining or used: rename the column to gift_balance (remaining "+
+			"balance), redeemed_quantity (usage count), uses_left or redemption_quantity (usage limit)", shown(cell))
 	}
 }
 
@@ -194,8 +194,8 @@ func csvSpent(row *csvRow, cell string) *FieldError {
 	if saysNothing(cell, true) || row != nil && row.how != nil && row.saysUsed(cell) || row.usedOf(cell) {
 		return nil
 	}
-	return notSupported("", "says that the code was used (%s), and may count uses or money: call the column redeemed_quantity or "+
-		"redeemed_amount, or redemption_quantity if it says how often a code can be used", shown(cell))
+	return notSupported("", "indicates that the code was used (%s), but may be a count or an amount: rename "+
+		"the column to redeemed_quantity or redeemed_amount, or to redemption_quantity for a usage limit", shown(cell))
 }
 
 // csvStatus refuses every state but that of a code which works.
@@ -207,7 +207,7 @@ func csvStatus(row *csvRow, cell string) *FieldError {
 	case "active", "enabled", "publish", "published", "available", "valid", "on", "open", "true", "yes", "1":
 		return nil
 	}
-	return notSupported("", "is %q, which is not understood: say true or false in the column active", shown(cell))
+	return notSupported("", "is %q, which is not recognized: use true or false in the column active", shown(cell))
 }
 
 // shown is a cell in a message.
@@ -283,7 +283,7 @@ func csvTime(days int, at func(*csvRow) *Time) func(*csvRow, string) *FieldError
 		}
 		v, err := ParseTime(cell)
 		if err != nil {
-			return fieldErr(KeyInvalidPayload, "", "%v or a day like 2026-11-23, not %q", err, shown(cell))
+			return fieldErr(KeyInvalidPayload, "", "%v or a date like 2026-11-23, not %q", err, shown(cell))
 		}
 		*at(row) = v
 		return nil
@@ -318,7 +318,7 @@ func csvDiscount(row *csvRow, cell string) *FieldError {
 		if saysNothing(cell, true) {
 			return nil
 		}
-		return notSupported("", "says %q, and no discount in JSON: call the column value, and say PERCENT or AMOUNT in the column discount_type", shown(cell))
+		return notSupported("", "is %q, not a JSON discount: rename the column to value, and put PERCENT or AMOUNT in the column discount_type", shown(cell))
 	}
 	row.discount, row.discountSaid = new(Discount), row.column != nil && row.column.fixed
 	if err := Decode([]byte(cell), row.discount); err != nil {
@@ -347,7 +347,7 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 		return nil
 	}
 	if row.how != nil && !strings.ContainsAny(cell, digits) {
-		return says(cell, "is no number of uses: write one, or unlimited")
+		return says(cell, "is not a usage limit: enter a number or unlimited")
 	}
 	v, err := row.count(cell)
 	if err == nil && v == 0 && row.how != nil {

@@ -129,9 +129,9 @@ func saysNoDate(text string) bool {
 	return said && !yes || text == "∞" || isPlaceholder(text) || hasWord(vocabulary.NoEndCells+vocabulary.UnlimitedCells, foldName(text))
 }
 
-const noDay = "is no day of the calendar"
+const noDay = "is not a valid calendar date"
 
-const wrongDate = "is no date that can be read: write it like 2026-11-23, or 2026-11-23T10:00:00Z"
+const wrongDate = "is not a recognized date: write it like 2026-11-23, or 2026-11-23T10:00:00Z"
 
 // digitsDate reads 20261123, and seconds or milliseconds since 1970.
 func digitsDate(text string) (w written, none bool, wrong string) {

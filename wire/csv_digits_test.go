@@ -73,17 +73,17 @@ func TestASupposedUnitIsTold(t *testing.T) {
 	in := func(currency, amounts string) ImportReading {
 		return ImportReading{ImportHints: ImportHints{Amounts: amounts}, Currency: currency, Type: VoucherGift}
 	}
-	const asked = " in line 2, and is read as 50.00 HUF: no row tells in which unit money is. Say it with --amounts major for 5000.00 HUF, or --amounts minor for 50.00 HUF"
+	const asked = " in line 2, and is read as 50.00 HUF: the unit of amounts is ambiguous. Use --amounts major for 5000.00 HUF, or --amounts minor for 50.00 HUF"
 	f("Code,Gift balance\nA,5000\nB,12000\n", in("HUF", ""), `Gift balance is "5000"`+asked)
 	f("Code,Gift amount,Currency\nA,5000,HUF\n", in("EUR", ""), `Gift amount is "5000"`+asked)
 	f("Code,Discount type,Value\nA,AMOUNT,5000\n", ImportReading{Currency: "HUF"}, `Value is "5000"`+asked)
 	f("Code,Discount type,Value,Discount amount limit\nA,PERCENT,10,5000\n", ImportReading{Currency: "HUF"}, `Discount amount limit is "5000"`+asked)
 	// And where it is certain, nobody is asked.
-	const minor = "money is read in the smallest unit: 1250 is 12.50 HUF"
+	const minor = "amounts are read in minor units: 1250 is 12.50 HUF"
 	f("Code,Gift balance\nA,5000\n", in("HUF", AmountsMinor), minor)
 	f("Code,Gift balance (cents)\nA,5000\n", in("HUF", ""), minor)
 	f("Code,Gift balance\nA,0\n", in("HUF", ""), minor)
-	f("Code,Gift balance\nA,5000\nB,12.50\n", in("HUF", ""), "money is read as it is written: 12.50 is 12.50 HUF")
+	f("Code,Gift balance\nA,5000\nB,12.50\n", in("HUF", ""), "amounts are read in major units: 12.50 is 12.50 HUF")
 	f("Code,Gift balance\nA,5000\n", in("JPY", ""), "")
 	f("code,gift_balance,redeemed_quantity,created_at\nA,5000,0,2026-01-01T00:00:00Z\n", in("HUF", ""), minor)
 	f("Code,Gift balance\nA,900000000000000\n", in("HUF", ""), minor) // nobody has so much

@@ -140,7 +140,7 @@ func (v *VoucherCSV) settleLasting(row *csvRow, cells []string) (failed string) 
 		}
 	}
 	if from == 0 {
-		return under(lasts.column.header, says(lasts.cell, "counts from a day that the row does not have: correct its first day, or its last")).Error()
+		return under(lasts.column.header, says(lasts.cell, "is relative to a date that the row lacks: set its start or expiration date")).Error()
 	}
 	year, month, day := time.UnixMilli(int64(from)).In(row.zone).Date()
 	month += time.Month(lasts.months)

@@ -60,7 +60,7 @@ func csvObject(row *csvRow, cell string) *FieldError {
 		RedeemedPoints                    Opt[int64] `json:"redeemed_points"`
 	}
 	if json.Unmarshal([]byte(cell), &o) != nil || min(o.Amount.Value, o.Balance.Value, o.Points.Value, o.Quantity.Value, o.PerCustomer.Value, o.RedeemedQuantity.Value, o.RedeemedAmount.Value, o.RedeemedPoints.Value) < 0 {
-		return fieldErr(KeyInvalidPayload, "", "must be as an export has it")
+		return fieldErr(KeyInvalidPayload, "", "must use the export format")
 	}
 	switch r := &row.out.Redemption; row.column.name {
 	case "gift":

@@ -20,15 +20,15 @@ func (row *csvRow) finish() *FieldError {
 		row.out.Active = Some(false)
 	}
 	if row.began && !row.gift.Balance.Set && !row.card.Balance.Set {
-		return fieldErr(KeyInvalidPayload, "", "says what the card began with, and not what is left")
+		return fieldErr(KeyInvalidPayload, "", "is the initial balance, so the remaining balance is unknown")
 	}
 	points, gift := row.card.Points.Or(0)+row.card.Balance.Or(0), row.gift.Amount.Set || row.gift.Balance.Or(0) > 0
 	if row.how != nil && row.out.Type == "" && gift && row.discountType == DiscountPercent {
-		return fieldErr(KeyInvalidPayload, "", "takes off per cent, and has money left like a card: say in voucher_type which it is")
+		return fieldErr(KeyInvalidPayload, "", "has both a percentage discount and a card balance: set voucher_type")
 	}
 	untyped := row.how != nil && row.out.Type == "" && row.card.Balance.Set // a loyalty card, if nothing else is said
 	if untyped && points > 0 && (row.discountType != "" || row.discount != nil) {
-		return fieldErr(KeyInvalidPayload, "", "takes something off, and has points left like a loyalty card: say in voucher_type which it is")
+		return fieldErr(KeyInvalidPayload, "", "has both a discount and a points balance: set voucher_type")
 	}
 	switch {
 	case row.out.Type == VoucherLoyalty || points > 0 || untyped && row.how.Type == VoucherLoyalty: // exports say 0 of codes without points
@@ -36,14 +36,14 @@ func (row *csvRow) finish() *FieldError {
 	case row.out.Type == VoucherGift || gift:
 		return row.finishGift()
 	case row.how != nil && row.how.Type != VoucherGift && row.out.Redemption.RedeemedAmount.Or(0) > 0 && !row.out.Redemption.RedeemedQuantity.Set && (row.discount != nil || row.value != ""):
-		return fieldErr(KeyInvalidPayload, "redeemed_amount", "says that money was spent, and of a discount uses are counted: say in redeemed_quantity how often it was used, or GIFT_VOUCHER in voucher_type if it is a card")
+		return fieldErr(KeyInvalidPayload, "redeemed_amount", "is an amount spent, but discounts count uses: set redeemed_quantity, or set voucher_type to GIFT_VOUCHER for a card")
 	case row.discount != nil && row.discountType == "" && row.value == "":
 		row.out.Discount = row.discount
 		if row.how != nil {
 			row.nameCurrency(row.discount)
 		}
 	case row.discount != nil:
-		return fieldErr(KeyInvalidPayload, "discount", "is said twice, by discount and by discount_type or value")
+		return fieldErr(KeyInvalidPayload, "discount", "is defined twice, in discount and in discount_type or value")
 	case row.discountType != "" || row.value != "":
 		return row.finishDiscount()
 	case row.out.Type == "" && row.gift.Balance.Set: // nothing is left of it, if it is a card
@@ -59,7 +59,7 @@ func (row *csvRow) finishLoyaltyCard() *FieldError {
 		return bad
 	}
 	if row.gift.Currency != "" {
-		return notSupported("currency", "is for gift cards; points are no money")
+		return notSupported("currency", "is only for gift cards; points have no currency")
 	}
 	var err *FieldError
 	row.card.Points, err = row.amountOr(row.card.Points)
@@ -75,8 +75,8 @@ func (row *csvRow) loseTiers() (first *FieldError) {
 		if t.column.name != tierColumn {
 			continue
 		}
-		bad := under(t.column.header, notSupported("", "says %q, which cannot be carried over: a loyalty card here has points, and no tier or reward of its own. "+
-			"To keep it as text, call the column %s%s", shown(t.cell), metadataPrefix, t.column.key))
+		bad := under(t.column.header, notSupported("", "is %q, which cannot be carried over: loyalty cards are imported with "+
+			"points only, without tiers or rewards. To keep it as text, rename the column to %s%s", shown(t.cell), metadataPrefix, t.column.key))
 		if row.how.studying {
 			row.how.lose(t.column, t.cell, row.line, bad.Error())
 		}
@@ -130,7 +130,7 @@ func (v *VoucherCSV) lacksBalance(column string, cells []string) string {
 	if at < len(cells) && cells[at] != "" {
 		says = fmt.Sprintf("%q", shown(cells[at]))
 	}
-	return v.columns[at].header + " is " + says + ": write what the card has left, 0 if that is nothing"
+	return v.columns[at].header + " is " + says + ": enter the remaining balance, or 0 for an empty card"
 }
 
 // amountOr is what a card begins with: its own column, or else value.
@@ -143,7 +143,7 @@ func (row *csvRow) amountOr(own Opt[int64]) (Opt[int64], *FieldError) {
 		return own, under("value", err)
 	}
 	if own.Set && own.Value != v {
-		return own, under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is another amount than what the card had at first: call the column gift_balance if it is what is left"))
+		return own, under(row.valued.header, fieldErr(KeyInvalidPayload, "", "differs from the card's initial balance: rename the column to gift_balance if it is the remaining balance"))
 	}
 	return Some(v), nil
 }
@@ -153,9 +153,9 @@ func (row *csvRow) finishDiscount() *FieldError {
 	*d = Discount{Type: row.discountType, Effect: row.effect, AmountLimit: row.amountLimit, UnitType: row.unitType}
 	switch {
 	case d.Type == "":
-		return fieldErr(KeyInvalidPayload, "discount_type", "is missing; what a card has stands in gift_amount or loyalty_points")
+		return fieldErr(KeyInvalidPayload, "discount_type", "is missing; for a card, use gift_amount or loyalty_points")
 	case row.value == "":
-		return fieldErr(KeyInvalidPayload, "value", "is missing: there is a discount_type")
+		return fieldErr(KeyInvalidPayload, "value", "is required with discount_type")
 	}
 	scale := 0
 	if d.Type == DiscountPercent {
@@ -186,7 +186,7 @@ func (v *VoucherCSV) emptyValue(row *csvRow, bad *FieldError) string {
 	if v.how == nil || header == "" || bad.Field != "value" || row.value != "" {
 		return ""
 	}
-	return header + " is empty: the row names a kind of discount, and not how much"
+	return header + " is empty: the row has a discount type but no value"
 }
 
 // nameCurrency says the currency of a discount that is not in the one here.

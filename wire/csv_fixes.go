@@ -54,19 +54,19 @@ type fixes struct {
 func (v *VoucherCSV) readFixes() (bad string) {
 	said := v.how.Fix
 	if len(said) > FixesMax || len(strings.Join(said, "")) > FixBytesMax {
-		return fmt.Sprintf("an import takes %d corrections, of %d bytes together: make the others in the file", FixesMax, FixBytesMax)
+		return fmt.Sprintf("an import accepts at most %d corrections totaling %d bytes: make the others in the file", FixesMax, FixBytesMax)
 	}
 	for place, text := range said {
 		row, name, cell, sets := cutFix(text)
 		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell), place: place}
 		switch {
 		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping, FixUndo}, name):
-			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q is not understood: write CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text)))
+			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q is invalid: use CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text)))
 			continue
 		case !sets:
 			f.does = name
 		case !v.placeFix(f, name):
-			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q names no column of the file, and none that Scrip knows, such as minimum_order_amount", shown(text)))
+			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q has an unknown column: use one from the file, or a supported name such as minimum_order_amount", shown(text)))
 			continue
 		}
 		if v.fixes.byRow == nil {
@@ -244,9 +244,9 @@ func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 func (v *VoucherCSV) leftOutByHand() string {
 	switch {
 	case v.Struck():
-		return "is left out by your correction"
+		return "is skipped by your correction"
 	case v.how != nil && slices.Contains(v.how.Outdated, v.rows.Line()):
-		return "has a code that stands in another row, too, and by your answer this row is left out"
+		return "has the same code as another row and is skipped, based on your answer"
 	}
 	return ""
 }
@@ -270,7 +270,7 @@ func (v *VoucherCSV) strayFixes() (unclear []string) {
 	unclear = slices.Clone(v.fixes.wrong)
 	for _, f := range v.fixes.all {
 		if !f.met {
-			unclear = append(unclear, fmt.Sprintf("the correction %q names no row of the file: begin it with the code as it stands there, or with line and its number", shown(f.text)))
+			unclear = append(unclear, fmt.Sprintf("the correction %q matches no row: start it with the code as written in the file, or with line and the line number", shown(f.text)))
 		}
 	}
 	return unclear

@@ -260,7 +260,7 @@ func (row *csvRow) settleWithGap(g gap) *FieldError {
 // takeSpent reads what was used of a card that has no balance. Beside one that cell is a note.
 func (row *csvRow) takeSpent() *FieldError {
 	if f, wrong := parseFigure(row.spent); wrong != "" || f.percent || currenciesOf(f.currency) == "" && (f.currency != "" || !f.marked) {
-		return under(row.spentIn.header, says(row.spent, "does not say how much was spent: correct what the card has left"))
+		return under(row.spentIn.header, says(row.spent, "does not give the amount spent, so the remaining balance is unknown: add it as a correction"))
 	}
 	row.column = row.spentIn
 	return csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })(row, row.spent)
@@ -322,7 +322,7 @@ func (row *csvRow) fillZero() (asks bool, bad *FieldError) {
 	case card && (answer != "" || row.zero.meant):
 		return !row.zero.meant, nil
 	case answer == "":
-		return true, under(row.zero.header, fieldErr(KeyInvalidPayload, "", "is 0, which may be no limit or no use that is left: write unlimited, or how often the code can be used"))
+		return true, under(row.zero.header, fieldErr(KeyInvalidPayload, "", "is 0, which may mean unlimited or no uses left: write unlimited, or the usage limit"))
 	case answer == MeansUsedUp, row.usedUp != "":
 		r.Quantity = Some(max(1, r.RedeemedQuantity.Or(0)))
 		r.RedeemedQuantity = r.Quantity

@@ -21,9 +21,9 @@ func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*V
 	}
 	if v.code < 0 {
 		if how != nil && strings.ContainsAny(header[0], digits) && !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.name != "" }) {
-			return nil, &CSVError{Line: line, Message: "the first row has no names of columns, but " + listed(header) + ". Put a row above it that names them: code for the codes"}
+			return nil, &CSVError{Line: line, Message: "the first row is not a header: it contains " + listed(header) + ". Add a header row, and name the column of codes code"}
 		}
-		return nil, &CSVError{Line: line, Message: "the header row has no column named code; it has " + listed(header) + ". Give this name to the column that has the codes" + orCustomers(header)}
+		return nil, &CSVError{Line: line, Message: "the header row has no column named code; it has " + listed(header) + ". Rename the column that contains the codes" + orCustomers(header)}
 	}
 	rows.Key(v.code)
 	v.alike = v.newAlike()
@@ -146,15 +146,15 @@ func newColumn(header string, early bool) (c csvColumn, bad string) {
 	if header == "" {
 		c.set = func(row *csvRow, cell string) *FieldError {
 			if row != nil && row.how != nil {
-				return fieldErr(KeyInvalidPayload, "", "a cell stands in a column without a name: %q. If it is a remark, any correction of the row leaves it out", shown(cell))
+				return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name: %q. If it is a remark, any correction to the row discards it", shown(cell))
 			}
-			return fieldErr(KeyInvalidPayload, "", "a cell stands in a column without a name")
+			return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name")
 		}
 		return c, ""
 	}
 	if meant := misspeltColumn(header); meant != "" && (early || !isName(vocabulary.CodeNames, foldName(header))) {
 		c.misspelt = true
-		return c, fmt.Sprintf("the column %s is not known; did you mean %s? To keep it as metadata, call it %s%s", shown(header), meant, metadataPrefix, shown(header))
+		return c, fmt.Sprintf("the column %s is not recognized; did you mean %s? To keep it as metadata, rename it to %s%s", shown(header), meant, metadataPrefix, shown(header))
 	}
 	if m.limits || !early && isName(vocabulary.LastingNames+vocabulary.OftenNames, foldName(c.plain)) {
 		c.set, c.needed = csvNeeded(c.plain, m.zeros)

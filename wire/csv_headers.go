@@ -174,7 +174,7 @@ func csvEither(row *csvRow, cell string) *FieldError {
 		return nil
 	}
 	if row.value != "" && !row.column.fixed {
-		return fieldErr(KeyInvalidPayload, "", "says %q, and another column %q: a code takes off one of them", shown(cell), shown(row.value))
+		return fieldErr(KeyInvalidPayload, "", "is %q, but another column has %q: a code can have only one discount", shown(cell), shown(row.value))
 	}
 	return csvValue(row, cell)
 }
@@ -184,7 +184,7 @@ func orCustomers(header []string) string {
 	if slices.ContainsFunc(header, func(name string) bool {
 		return foldName(name) == "email" || hasWord(vocabulary.NamesOf(vocabulary.Customers, "email"), foldName(name))
 	}) {
-		return ". A list of customers is read by scrip customers import"
+		return ". To import customers, use scrip customers import"
 	}
 	return ""
 }

@@ -40,7 +40,7 @@ func TestHeadersAsPeopleWriteThem(t *testing.T) {
 	is("", "Code,Discount %\nA,10\nB,7.5\n", "A-1000% B-750%")
 	is("", "Gutschein,Rabatt in %\nA,10\n", "A-1000%")
 	is("", "Code,Type,Amount\nA,percent,10\nB,fixed amount,5.50\n", "A-1000% B-550")
-	is("", "Code,Type,Amount\nA,fixed,5.50\n", `(Type is "fixed": write AMOUNT for money off the order, or FIXED for what the whole order costs with the code)`)
+	is("", "Code,Type,Amount\nA,fixed,5.50\n", `(Type is "fixed": use AMOUNT for an amount off, or FIXED for a fixed order total)`)
 	is("", "Card number,Balance (EUR),Valid until (dd.mm.yyyy)*\nA,50,31.12.2027\n", "A=5000")
 	is(VoucherGift, "Code,Balance (USD)\nA,50\n", "A=5000USD")
 	for _, unit := range []string{"(Ft)", "(ft)", "(huf)", "(Huf)", "Ft", "in Ft", "[HUF]", "(forint)"} {
@@ -50,7 +50,7 @@ func TestHeadersAsPeopleWriteThem(t *testing.T) {
 	is(VoucherGift, "Code,Balance (zł)\nA,50\n", "A=5000PLN")
 	is(VoucherGift, "Code,Balance (lei)\nA,50\n", "A=5000RON")
 	is(VoucherGift, "Code,Balance (kr),Currency\nA,50,DKK\nB,50,SEK\n", "A=5000DKK B=5000SEK")
-	is(VoucherGift, "Code,Balance (kr)\nA,50\n", "(Balance (kr) is \"50\", which is not in EUR: write it in EUR, or name the currency of a card in the column currency)")
+	is(VoucherGift, "Code,Balance (kr)\nA,50\n", "(Balance (kr) is \"50\", which is not in EUR: convert it to EUR, or set the card's currency in the column currency)")
 	is(VoucherGift, "Code,Balance (€)\nA,50\n", "A=5000")
 	is(VoucherGift, "Code,Balance (TRY)\nA,50\n", "A=5000TRY")
 	is(VoucherGift, "Code,Balance (all)\nA,50\n", "refused: …")
@@ -60,20 +60,20 @@ func TestHeadersAsPeopleWriteThem(t *testing.T) {
 	is("", "Code,Coupon,Balance\nA,x,12.50\n", "A=1250")
 	is("", "Code,Balance,Blocked\nA,12.50,yes\nB,12.50,no\nC,12.50,\n", "A=1250 off B=1250 C=1250")
 	is("", "Code,Discount,Uses,Max uses\nA,10%,3,100\n", "A-1000%")
-	is("", "Code,Balance,Status\nA,12.50,partly used\nB,0.00,redeemed\nC,5.00,Eingelöst\nD,7.50,Unused\n", `A=1250 B=0 (is said to be used ("Eingelöst"), and nothing says what is left: say it in gift_balance or redeemed_quantity) D=750`)
+	is("", "Code,Balance,Status\nA,12.50,partly used\nB,0.00,redeemed\nC,5.00,Eingelöst\nD,7.50,Unused\n", `A=1250 B=0 (is marked as used ("Eingelöst"), but the remainder is unknown: set gift_balance or redeemed_quantity) D=750`)
 	is(VoucherGift, "Code,Balance\nA,\"50,--\"\nB,\"12,50\"\nC,\"50,– €\"\nD,50.-\nE,7.50\n", "A=5000 B=1250 C=5000 D=5000 E=750")
-	const dated = " is a date, as a spreadsheet makes of 12.50: write the original number)"
+	const dated = " is a date, probably converted by a spreadsheet from a value like 12.50: enter the original number)"
 	is(VoucherGift, "Code,Balance\nA,Dez 50\nB,12. Mai\nC,7.50\n", `(Balance is "Dez 50", which`+dated+` (Balance is "12. Mai", which`+dated+" C=750")
 	is(VoucherGift, "Code,Balance,Currency\nA,5.125,KWD\n", "A=5125KWD")
 	is(VoucherDiscount, "Code,Amount\nA,100\n", "refused: Amount says…")
-	is("", "Gift card,Serial no,Balance\nSmall,A-1,12.50\n", "line 1: the header row has no column named code; it has Gift card, Serial no, Balance. Give this name to the column that has the codes")
-	is("", "Code,Value,Balance\nA,10%,5.50\n", "(takes off per cent, and has money left like a card: say in voucher_type which it is)")
+	is("", "Gift card,Serial no,Balance\nSmall,A-1,12.50\n", "line 1: the header row has no column named code; it has Gift card, Serial no, Balance. Rename the column that contains the codes")
+	is("", "Code,Value,Balance\nA,10%,5.50\n", "(has both a percentage discount and a card balance: set voucher_type)")
 	is("", "Kod,Rabat\nA,10%\n", "A-1000%")
 	is("", "Code promo,Remise\nA,\"5,50 €\"\n", "A-550")
 	is("", "Card,Balance,Currency\nA,12.50,Euro\nB,7.50,$\n", "A=1250EUR (Currency must be a currency code like EUR)")
 	is("", "Card,Balance\nA,US$12.50\nB,7.50\n", "A=1250USD B=750")
-	is("", "XMAS-01,10%\nXMAS-02,10%\n", "line 1: the first row has no names of columns, but XMAS-01, 10%. Put a row above it that names them: code for the codes")
-	is("", "Name,Price\nA,5\n", "line 1: the header row has no column named code; it has Name, Price. Give this name to the column that has the codes")
+	is("", "XMAS-01,10%\nXMAS-02,10%\n", "line 1: the first row is not a header: it contains XMAS-01, 10%. Add a header row, and name the column of codes code")
+	is("", "Name,Price\nA,5\n", "line 1: the header row has no column named code; it has Name, Price. Rename the column that contains the codes")
 }
 
 // Without this a column that a spreadsheet wrote as numbers is no date.
@@ -86,20 +86,20 @@ func TestDaysOfASpreadsheet(t *testing.T) {
 
 // Without this the sum of one shop becomes a card with its money, and 100 % a discount of 1 %.
 func TestSumsOfParts(t *testing.T) {
-	const sum = "(is the sum of the rows above, and no code)"
+	const sum = "(is the total of the rows above, not a code)"
 	if got := codesOf(t, "", "Code,Balance\nA,12.50\nB,50.00\nSubtotal North,62.50\nC,10.00\nSubtotal South,10.00\nTotal,72.50\n"); got != "A=1250 B=5000 "+sum+" C=1000 "+sum+" "+sum {
 		t.Error(got)
 	}
 	if got := codesOf(t, "", "Code,Balance\nGV 1,12.50\nGV 2,50.00\nTotal Care 7,5.00\nTotal outstanding,419.90\n"); got != "GV 1=1250 GV 2=5000 Total Care 7=500 "+sum {
 		t.Error(got)
 	}
-	if got := codesOf(t, "", "Code,Balance\nA,12.50\nB,50.00\n2 cards,62.50\n"); got != "A=1250 B=5000 (is the number and the sum of the rows above, and no code)" {
+	if got := codesOf(t, "", "Code,Balance\nA,12.50\nB,50.00\n2 cards,62.50\n"); got != "A=1250 B=5000 (is the count and total of the rows above, not a code)" {
 		t.Error(got)
 	}
 	if got := worthOf(t, "", "Code,Discount type,Value\nA,PERCENT,0.15\nB,PERCENT,1\n"); !strings.HasPrefix(got, `refused: Value is "0.15"`) {
 		t.Error(got)
 	}
-	if got := codesOf(t, VoucherDiscount, "Code\n'A-1'\n“A-2”\nA-3\n"); strings.Count(got, "quotes that are no part of it") != 2 || !strings.HasSuffix(got, " A-3") {
+	if got := codesOf(t, VoucherDiscount, "Code\n'A-1'\n“A-2”\nA-3\n"); strings.Count(got, "extra quotes around the code") != 2 || !strings.HasSuffix(got, " A-3") {
 		t.Error(got)
 	}
 }
@@ -127,14 +127,14 @@ func TestUsesAsPeopleSayThem(t *testing.T) {
 	}
 	is("Code,Discount,Single use\nA,10%,yes\nB,10%,no\nC,10%,\n", "A:0/1 B:0/∞ C:0/")
 	is("Code,Discount,One use per customer\nA,10%,TRUE\nB,10%,FALSE\n", "A:0/(1 each) B:0/")
-	is("Code,Discount,Single use,Max uses\nA,10%,yes,5\nB,10%,no,5\nC,10%,yes,1\n", "(has a column that says one use, and another that says more) B:0/5 C:0/1")
+	is("Code,Discount,Single use,Max uses\nA,10%,yes,5\nB,10%,no,5\nC,10%,yes,1\n", "(is single-use in one column, but has a higher limit in another) B:0/5 C:0/1")
 	is("Code,Discount,Uses left\nA,10%,3\nB,10%,0\nC,10%,unlimited\n", "A:0/3 B:1/1 C:0/∞")
-	is("Code,Discount,Max uses,Uses left\nA,10%,5,3\nB,10%,5,0\nC,10%,2,3\n", "A:2/5 B:5/5 (has 3 uses left, which does not fit how often it can be used and was)")
+	is("Code,Discount,Max uses,Uses left\nA,10%,5,3\nB,10%,5,0\nC,10%,2,3\n", "A:2/5 B:5/5 (has 3 uses left, which conflicts with its usage limit and count)")
 	is("Code,Discount,Used\nA,10%,yes\nB,10%,no\n", "A:1/ B:0/")
-	is("Code,Discount,Limit,Used\nA,10%,1,yes\nB,10%,5,ja\nC,10%,5,2\n", `A:1/1 (is said to be used ("ja"), and nothing says what is left: say it in gift_balance or redeemed_quantity) C:2/5`)
-	is("Code,Balance,Used\nA,12.50,yes\nB,0.00,yes\n", `(is said to be used ("yes"), and nothing says what is left: say it in gift_balance or redeemed_quantity) B:0/`)
+	is("Code,Discount,Limit,Used\nA,10%,1,yes\nB,10%,5,ja\nC,10%,5,2\n", `A:1/1 (is marked as used ("ja"), but the remainder is unknown: set gift_balance or redeemed_quantity) C:2/5`)
+	is("Code,Balance,Used\nA,12.50,yes\nB,0.00,yes\n", `(is marked as used ("yes"), but the remainder is unknown: set gift_balance or redeemed_quantity) B:0/`)
 	is("Code,Balance,Value,Max uses,Used\nA,12.50,,,37.50\nB,,10%,20,20\nC,,10%,5,0\n", "A:0/ B:20/20 C:0/5")
-	is("Code,Discount,Max uses\nA,10%,0\n", "(Max uses is 0, which may be no limit or no use that is left: write unlimited, or how often the code can be used)")
+	is("Code,Discount,Max uses\nA,10%,0\n", "(Max uses is 0, which may mean unlimited or no uses left: write unlimited, or the usage limit)")
 	is("Code,Discount,Limit per customer,Used by\nA,10%,1,ann@shop.example\n", "A:0/(1 each)")
 }
 
@@ -190,10 +190,10 @@ func TestHeadersInOtherLanguages(t *testing.T) {
 	}
 	is("Kart Numarası,Bakiye,Son Kullanma Tarihi,Aktif\nA-1,\"12,50\",31 Aralık 2031,Evet\n", "A-1 0/0 2031-12-31T23:00:00.000Z 1250")
 	is("Kártyaszám,Egyenleg (Ft),Érvényesség,Aktív\nA-1,12000,2031.12.31.,igen\n", "A-1 0/0 2031-12-31T23:00:00.000Z 1200000")
-	is("Kód,Összeg,Maradék,Név,Lejárat\nA-1,\"15000,00\",\"12000,50\",Anna,2031. december 31.\nÖsszesen,,\"12000,50\",,\n", "A-1 0/0 2031-12-31T23:00:00.000Z 1200050{\"Név\":\"Anna\"} (is the sum of the rows above, and no code)")
+	is("Kód,Összeg,Maradék,Név,Lejárat\nA-1,\"15000,00\",\"12000,50\",Anna,2031. december 31.\nÖsszesen,,\"12000,50\",,\n", "A-1 0/0 2031-12-31T23:00:00.000Z 1200050{\"Név\":\"Anna\"} (is the total of the rows above, not a code)")
 	is("Code,Discount,Until,Caducidad,Nombre d'utilisations max\nA-1,10%,2031-12-30,,100\n", "A-1 0/100 2031-12-30T23:00:00.000Z 1000%")
-	is("Code,Discount,From,To\nA-1,10%,2031-06-01,2031-12-30\n", "refused: the numbers, dates or yes and no under From, To may be money, a limit, an end or a state, and the name is not known. "+
-		"Use one that is, such as gift_balance, redemption_quantity, redeemed_quantity, expiration_date or active, or keep the column as metadata by the name metadata.From")
+	is("Code,Discount,From,To\nA-1,10%,2031-06-01,2031-12-30\n", "refused: the unrecognized column From, To may contain amounts, limits, expiration dates or statuses. "+
+		"Rename it to a supported name, such as gift_balance, redemption_quantity, redeemed_quantity, expiration_date or active, or keep it as metadata with the name metadata.From")
 	is("Code,Discount,From,To\nA-1,10%,Ann,Bert\n", `A-1 0/0  1000%{"From":"Ann","To":"Bert"}`)
 	is("Code,Discount,Expires\nA-1,10%,31/12/26\nA-2,10%,1/2/27\n", "A-1 0/0 2026-12-31T23:00:00.000Z 1000% A-2 0/0 2027-02-01T23:00:00.000Z 1000%")
 }

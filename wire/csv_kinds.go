@@ -30,7 +30,7 @@ func csvVoucherType(row *csvRow, cell string) *FieldError {
 		return unknownValue(cell, []string{VoucherDiscount, VoucherGift, VoucherLoyalty})
 	}
 	if row.out.Type != "" && row.out.Type != kind {
-		return fieldErr(KeyInvalidPayload, "", "says %s, and another column %s", kind, row.out.Type)
+		return fieldErr(KeyInvalidPayload, "", "indicates %s, but another column indicates %s", kind, row.out.Type)
 	}
 	row.out.Type = kind
 	return nil
@@ -80,7 +80,7 @@ func csvDiscountType(row *csvRow, cell string) *FieldError {
 		return nil
 	}
 	if row.how != nil && foldName(cell) == "fixed" && strings.TrimSpace(cell) != DiscountFixed {
-		return fieldErr(KeyInvalidPayload, "", "is %q: write AMOUNT for money off the order, or FIXED for what the whole order costs with the code", shown(cell))
+		return fieldErr(KeyInvalidPayload, "", "is %q: use AMOUNT for an amount off, or FIXED for a fixed order total", shown(cell))
 	}
 	for _, v := range values {
 		if strings.EqualFold(strings.TrimSpace(cell), v) {
@@ -198,7 +198,7 @@ func (v *VoucherCSV) mayBeCard(row *csvRow, cells []string) string {
 	case called && balances:
 		return v.lacksBalance("gift_balance", cells)
 	case called:
-		return fmt.Sprintf("%s says %q, and the code would be a discount: call the column voucher_type if it says what a code is, or %s%s for a note",
+		return fmt.Sprintf("%s is %q, but the code would be imported as a discount: rename the column to voucher_type if it is the code type, or to %s%s for a note",
 			note.key, shown(note.value), metadataPrefix, note.key)
 	case balances && !row.calledDiscount():
 		return fmt.Sprintf("%s. If it is a discount, write %q under %s", v.lacksBalance("gift_balance", cells), shown(strings.TrimSpace(row.value))+" off", row.valued.header)

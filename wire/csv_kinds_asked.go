@@ -86,7 +86,7 @@ func (c *csvColumn) saysKind() bool {
 }
 
 func leftOutFor(c *csvColumn, cell string) string {
-	return fmt.Sprintf("%s says %q, and by your answer such rows are left out", c.header, shown(cell))
+	return fmt.Sprintf("%s is %q, so the row is skipped, based on your answer", c.header, shown(cell))
 }
 
 // misses notes a cell that its column has not understood.
@@ -259,7 +259,7 @@ func (v *VoucherCSV) overfull(row *csvRow) string {
 		return ""
 	}
 	currency := row.currencyOf()
-	return under(v.Header("gift_balance"), fieldErr(KeyInvalidPayload, "", "would be %s of %s: say in %s all that the card was ever given",
+	return under(v.Header("gift_balance"), fieldErr(KeyInvalidPayload, "", "would be %s of %s: set %s to the total ever loaded onto the card",
 		Money(g.Balance.Value, currency), Money(g.Amount.Value, currency), "gift_amount")).Error()
 }
 

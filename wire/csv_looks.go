@@ -22,7 +22,7 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 		return v.odd
 	}
 	if spent := v.says.spent; spent.column != nil {
-		return fmt.Sprintf("%s says %q, and the card keeps its balance", spent.column.header, shown(spent.cell))
+		return fmt.Sprintf("%s is %q, but the card keeps its balance", spent.column.header, shown(spent.cell))
 	}
 	if lost := v.namesProducts(code, cells); lost != "" {
 		return lost
@@ -40,7 +40,7 @@ func (v *VoucherCSV) namesProducts(code *VoucherImport, cells []string) string {
 	}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
 		if c := &v.columns[i]; c.saysKind() && saysProducts(cell) {
-			return fmt.Sprintf("%s says %q, and the code is off the whole order: correct it to the products that it is for", c.header, shown(cell))
+			return fmt.Sprintf("%s is %q, but the code applies to the whole order: add the products as a correction", c.header, shown(cell))
 		}
 	}
 	return ""
@@ -63,11 +63,11 @@ func forgetsUsers(code *VoucherImport) string {
 // namesSomebody finds a person beside a discount that is for anybody.
 func (v *VoucherCSV) namesSomebody(cells []string) string {
 	if named := v.says.named; named.column != nil {
-		return fmt.Sprintf("%s says %q, and anybody can use the code", named.column.header, shown(named.cell))
+		return fmt.Sprintf("%s is %q, but anyone can use the code", named.column.header, shown(named.cell))
 	}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
 		if c := &v.columns[i]; c.set == nil && c.state == nil && (isAddress(cell) || c.meant && c.somebody && CellValue(cell) != "") {
-			return fmt.Sprintf("%s names somebody, and anybody can use the code", c.header)
+			return fmt.Sprintf("%s names a customer, but anyone can use the code", c.header)
 		}
 	}
 	return ""

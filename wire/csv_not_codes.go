@@ -44,13 +44,13 @@ func noCode(code string) string {
 	case strings.HasPrefix(code, `="`) && strings.HasSuffix(code, `"`):
 		return "has a code in a formula: write it without =\" and \""
 	case strings.HasPrefix(code, "=") && strings.HasSuffix(code, ")"):
-		return "has a formula for a code: write what it gives"
+		return "has a formula instead of a code: enter its result"
 	case torn.MatchString(code):
-		return "has a quote too many, by which the next cell became a part of the code"
+		return "has an extra quote that merged the next cell into the code"
 	case quotedIn(code):
-		return "has a code in quotes that are no part of it: write it without them"
+		return "has extra quotes around the code: remove them"
 	case len(code) > 1 && code[0] == '\'' && code[1] >= '0' && code[1] <= '9':
-		return "has an apostrophe before the code, by which a spreadsheet knows text: write the code without it"
+		return "has a spreadsheet's apostrophe before the code: remove it"
 	}
 	return ""
 }
@@ -61,13 +61,13 @@ func damagedCode(code string) string {
 	case spelling.IsSheetError(code):
 		return codeOfProgram(code)
 	case spelling.IsShortened(code):
-		return "has no code: a spreadsheet has shortened it to " + shown(code) + ". Format the column as text before the codes are put in"
+		return "has no code: a spreadsheet truncated it to " + shown(code) + ". Format the column as text before entering the codes"
 	}
 	return ""
 }
 
 func codeOfProgram(code string) string {
-	return "has no code: " + strconv.Quote(shown(code)) + " is what a program writes where it has none"
+	return "has no code: " + strconv.Quote(shown(code)) + " is a placeholder for a missing value"
 }
 
 // spoiltCode says why a code may be another one that a spreadsheet has written anew; "" for any other.
@@ -76,15 +76,15 @@ func spoiltCode(code string) string {
 	case isPlainCode(code):
 		return ""
 	case datedCode.MatchString(code):
-		return "has " + code + " for a code, as a spreadsheet makes of MAR-12: format the column as text, and put the original in again. If it is the code, write it in capitals"
+		return "has the code " + code + ", probably converted by a spreadsheet from a value like MAR-12: format the column as text and re-enter the original. If the code is correct, write it in uppercase"
 	case dated.FindString(code) == code && FormOf(code).Day != 0:
-		return "has the day " + code + " for a code, as a spreadsheet makes of MAR-12: format the column as text, and put the original in again"
+		return "has the date " + code + " as its code, probably converted by a spreadsheet from a value like MAR-12: format the column as text and re-enter the original"
 	case thousandsCode.MatchString(code):
-		return "has " + code + " for a code, as a spreadsheet shows a number with thousands marks: write the code without them"
+		return "has the code " + code + ", formatted as a number: remove the thousands separators"
 	case countedCode.MatchString(code):
-		return "has " + code + " for a code, as a program writes a number: write the code without .0, and with the zeros that it may begin with"
+		return "has the code " + code + ", formatted as a decimal: remove the .0 and restore any leading zeros"
 	case webCode.MatchString(code):
-		return "has " + shown(code) + " for a code, as a web page has it: write it as people type it"
+		return "has the code " + shown(code) + ", which contains HTML: enter it as plain text"
 	}
 	return ""
 }
@@ -149,9 +149,9 @@ type rowsAbove struct {
 const notedRowsMin = 3
 
 const (
-	sumOfRows   = "is the sum of the rows above, and no code"
-	countOfRows = "is the number and the sum of the rows above, and no code"
-	heading     = "is a heading or a note, and no code: to make it one, fill another cell of its row"
+	sumOfRows   = "is the total of the rows above, not a code"
+	countOfRows = "is the count and total of the rows above, not a code"
+	heading     = "is a heading or a note, not a code: to import it, fill in another cell of its row"
 )
 
 // isSum reports a row that has words for a sum, numbers and nothing else, and is no code by its cells: it is refused, or takes
@@ -200,9 +200,9 @@ func (a *rowsAbove) oddity(amount int64, blank bool) string {
 	const cardsMin = 5
 	switch {
 	case a.summed >= cardsMin && amount > 0 && amount >= a.total-a.total/5 && amount <= a.total+a.total/2:
-		return "it has about as much as all cards above together: leave it out if it is their sum"
+		return "its balance is close to the total of all cards above: skip it if it is a totals row"
 	case blank && !a.blanks && a.rows >= notedRowsMin:
-		return "its code has a blank, which a checkout must send, too"
+		return "its code contains a space, which must also be entered at checkout"
 	}
 	return ""
 }
@@ -236,7 +236,7 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 	case below && (sum && only || blank && only), below && blank && !above.blanks && above.rows >= notedRowsMin:
 		return heading
 	case blank && !above.blanks && above.rows > 0 && dated.MatchString(code), blank && !has && above.summed > 0 && above.summed == above.rows:
-		return "is a note below the table, and no code"
+		return "is a note below the table, not a code"
 	case strings.EqualFold(code, v.columns[v.code].header):
 		return "repeats the header row"
 	}

@@ -69,7 +69,7 @@ func pow10(n int) (p int64) {
 }
 
 const (
-	noNumber    = "is no number that can be read: write it like 1250 or 12.50"
+	noNumber    = "is not a recognized number: write it like 1250 or 12.50"
 	notNegative = "must not be negative"
 )
 
@@ -88,7 +88,7 @@ func parseFigure(cell string) (f numeral, wrong string) {
 	if strings.ContainsAny(text, "eE") {
 		d, cut := parseScientific(text)
 		if cut {
-			return f, "was shortened by a spreadsheet, which lost its last digits: format the column as a number without decimals, and save again"
+			return f, "was truncated by a spreadsheet: format the column as a number without decimals and save again"
 		}
 		if d.ok {
 			return numeral{point: d, comma: d, marked: true}, ""

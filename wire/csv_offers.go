@@ -49,7 +49,7 @@ func freeUnit(product string) *Discount {
 
 func csvFreeItem(row *csvRow, cell string) *FieldError {
 	if len(cell) > IDBytesMax || strings.Contains(cell, "|") {
-		return says(cell, "must name one product: for the cheapest of several say one_free_of=1, and name them in applicable_to")
+		return says(cell, "must be a single product: for the cheapest of several, set one_free_of=1 and list them in applicable_to")
 	}
 	row.given = freeUnit(cell)
 	return nil
@@ -70,7 +70,7 @@ func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 		}
 	}
 	if !ok || items < 1 || off == 0 {
-		return says(cell, "must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth. The second at half price is 2 50%")
+		return says(cell, "must be the item count including the free one: 2 for two for one, 6 for buy five get one free. For the second at half price, use 2 50%")
 	}
 	row.given = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(off)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
 	if row.column.name == "one_free_in_every" {
@@ -134,7 +134,7 @@ const ExclusiveCampaign = "Not with other discounts"
 // finishOffer says of how many items a discount is, whose it is, and whether it goes with others. Cards pay beside all.
 func (row *csvRow) finishOffer() *FieldError {
 	if d := row.out.Discount; row.leastItems.Or(0) > 0 && (d == nil || d.Buy != nil) {
-		return fieldErr(KeyInvalidPayload, "minimum_items", "is for a discount of the row that counts no items itself")
+		return fieldErr(KeyInvalidPayload, "minimum_items", "requires a discount in the same row that has no item count of its own")
 	}
 	if row.how == nil || row.out.Discount == nil && row.kindSoFar() != VoucherDiscount {
 		row.named = csvAside{}
@@ -149,7 +149,7 @@ func (row *csvRow) finishOffer() *FieldError {
 	switch {
 	case !row.exclusive.Or(!row.combinable.Or(true)):
 	case row.how.Type != "" || row.out.Campaign != "":
-		return fieldErr(KeyInvalidPayload, "", "goes with no other discount, which its campaign has to say for all of its codes: make that one exclusive, or import the code without it")
+		return fieldErr(KeyInvalidPayload, "", "is exclusive, but its campaign is not: make the campaign exclusive, or import the code without it")
 	default:
 		row.out.Campaign = ExclusiveCampaign
 	}
@@ -210,4 +210,4 @@ func isInWords(cell string, f *numeral, wrong string) bool {
 		wrong == "" && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""
 }
 
-const noAmount = "is no number. Correct the row to a free item, to one free of several (2 for 1), or to the money or the per cent that it takes off. Stamps over several visits are a loyalty program"
+const noAmount = "is not a number. Correct the row to a free item, one free of several (2 for 1), an amount or a percentage. For stamp cards, use a loyalty program"

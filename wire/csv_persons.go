@@ -156,8 +156,8 @@ func (row *csvRow) losePersons() (first *FieldError) {
 		if said = said && yes && !card && strings.Trim(p.cell, digits) != ""; !said && !isPerson(p.column.plain, p.cell) {
 			continue
 		}
-		bad := under(p.column.header, notSupported("", "says %q, who may be the only one that can use the code, or the one who has used it: call the column %s for the first, "+
-			"redeemed_by for the second, or %s%s for a note", shown(p.cell), holderField(p.column.plain, p.cell), metadataPrefix, p.column.key))
+		bad := under(p.column.header, notSupported("", "is %q, which may be the code's owner or a past user: rename "+
+			"the column to %s for an owner, redeemed_by for a past user, or %s%s for a note", shown(p.cell), holderField(p.column.plain, p.cell), metadataPrefix, p.column.key))
 		if said { // once for each customer
 			bad = under(p.column.header, csvUnknown(false)(nil, p.cell))
 		}
@@ -182,7 +182,7 @@ func (row *csvRow) loseTargets(off bool) (first *FieldError) {
 		if p.column.name != targetColumn || !off {
 			continue
 		}
-		bad := under(p.column.header, notSupported("", "says %q, which may be what the discount is for: put the ids of products into a column applicable_to, or call the column %s%s for a note",
+		bad := under(p.column.header, notSupported("", "is %q, which may be a product restriction: put product IDs in a column applicable_to, or rename the column to %s%s for a note",
 			shown(p.cell), metadataPrefix, p.column.key))
 		if row.how.studying {
 			row.how.lose(p.column, p.cell, row.line, bad.Error())

@@ -26,14 +26,14 @@ func TestPersonsBesideCodes(t *testing.T) {
 		"Customer email", "customer_email", "customerEmail", "E-mail of customer", "Kunden-E-Mail", "Kundenmail", "Kundennummer", "Recipient", "Recipient's email", "Assigned to",
 		"User", "User email", "Owner", "Holder", "Inhaber", "Client", "E-mail du client", "Correo del cliente", "E-mail cliente", "E-mail klanta", "E-mail van de klant", "Member", "Destinataire",
 	} {
-		f("Code,Discount,"+name+"\nA-1,10%,ann@shop.example\nA-2,10%,\n", euros(), name+` says "ann@shop.example", who may be the only one that can use the code, or the one who has used it: `+
-			"call the column holder_email for the first, redeemed_by for the second, or metadata."+name+" for a note (1 row in line 2). To import the codes without it, say --drop "+ShellWord(name))
+		f("Code,Discount,"+name+"\nA-1,10%,ann@shop.example\nA-2,10%,\n", euros(), name+` is "ann@shop.example", which may be the code's owner or a past user: `+
+			"rename the column to holder_email for an owner, redeemed_by for a past user, or metadata."+name+" for a note (1 row in line 2). To import the codes without it, use --drop "+ShellWord(name))
 	}
 	f("Code,Discount,Customer phone\nA-1,10%,+49 151 1234567\n", euros(), "call the column holder_phone for the first")
 	f("Code,Discount,E-Mail,Phone,To\nA-1,10%,ann@shop.example,+49 151 1234567,Ann\n", euros(), `A-1{   }{"To":"Ann"}`)
 	f("Code,Discount,Customer number\nA-1,10%,4711\n", euros(), "call the column holder_source_id for the first")
 	f("Code,Discount,Holder email\nA-1,10%,ann@shop.example\n", euros(), "A-1{  ann@shop.example }")
-	f("Code,Discount,Holder email\nA-1,10%,Ann\n", euros(), "is no e-mail address: a name belongs into holder_source_id")
+	f("Code,Discount,Holder email\nA-1,10%,Ann\n", euros(), "is not an email address: put names in holder_source_id")
 	f("Code,Discount,Holder email,Customer name\nA-1,10%,ann@shop.example,Ann\n", euros(), `A-1{  ann@shop.example }`)
 
 	left, note := "A-1{   }", `{"Customer email":"ann@shop.example"}`
@@ -61,9 +61,9 @@ func TestPersonsBesideCodes(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	json(`{"code":"A-1","discount":{"type":"PERCENT","percent_off":10},"customer_email":"ann@shop.example"}`, "say it in holder.email for the first")
+	json(`{"code":"A-1","discount":{"type":"PERCENT","percent_off":10},"customer_email":"ann@shop.example"}`, "use holder.email for an owner")
 	json(`{"code":"A-1","discount":{"type":"PERCENT","percent_off":10},"customer_email":"ann@shop.example","holder":{"email":"ann@shop.example"}}`, "<nil>")
-	json(`{"code":"A-1","percent_off":10}`, `belongs into discount: {"discount": {"type": "PERCENT", "percent_off": 10}}`)
+	json(`{"code":"A-1","percent_off":10}`, `must be inside discount: {"discount": {"type": "PERCENT", "percent_off": 10}}`)
 	json(`{"code":"A-1","amount_off":500}`, `{"discount": {"type": "AMOUNT", "amount_off": 500}}`)
 	json(`{"code":"A-1","discount":10}`, `must be an object, not a number: write {"type": "PERCENT", "percent_off": 10}`)
 	json(`{"code":"A-1","limit":100}`, `did you mean redemption.quantity? Write {"redemption": {"quantity": 100}}`)

@@ -29,11 +29,11 @@ func TestPointsAndTiersOfLists(t *testing.T) {
 	f("code,loyalty_balance\nA-1,0\nA-2,7\n", euros(), "A-1 0 A-2 7")
 	f("Kartennummer,Punkte\nA-1,120\nA-2,0\n", program, "A-1 120 A-2 0")
 	f("Card number,Points,Town\nA-1,120,Ulm\n", euros(), `A-1 120{"Town":"Ulm"}`)
-	f("Card number,Points\nA-1,120\nA-2,3\n", cards, "under Points may be money")
-	f("code,discount_type,value,loyalty_balance\nA-1,PERCENT,10,5\n", euros(), "say in voucher_type which it is")
+	f("Card number,Points\nA-1,120\nA-2,3\n", cards, "column Points may contain amounts")
+	f("code,discount_type,value,loyalty_balance\nA-1,PERCENT,10,5\n", euros(), "balance: set voucher_type")
 
 	f("code,points,Tier\nA-1,120,Gold\nA-2,0,\n", program, "--drop 'Tier'")
-	f("code,points,Free reward,Reward\nA-1,120,,Coffee\n", program, "Reward says \"Coffee\", which cannot be carried over")
+	f("code,points,Free reward,Reward\nA-1,120,,Coffee\n", program, "Reward is \"Coffee\", which cannot be carried over")
 	f("code,points,Tier,Reward\nA-1,120,Gold,Coffee\n", program, "--drop 'Reward'")
 	f("code,points,metadata.Tier\nA-1,120,Gold\n", program, `A-1 120{"Tier":"Gold"}`)
 	program.Drop = []string{"Tier"}

@@ -30,7 +30,7 @@ func readAll(t *testing.T, in string) []string {
 	}
 }
 
-const notClosed = "a quote is not closed, or one inside a quoted cell is not doubled; reading went on at the next line"
+const notClosed = "a quote is not closed, or one inside a quoted cell is not doubled; resumed at the next line"
 
 // Without this a quote, a line break in a cell or a mark at the start would
 // shift every cell after it.
@@ -49,7 +49,7 @@ func TestCSVRows(t *testing.T) {
 	is(`"a,1","b""q","c`+"\n"+`d"`+"\r\nx", `a,1|b"q|c`+"\nd", "x")
 	is("\"a\r\"\n", "a\r")
 	is("a\rb\n", "a\rb")
-	is("a\"b\nc\n", "line 1: a quote in a cell that does not begin with one", "c")
+	is("a\"b\nc\n", "line 1: a quote in an unquoted cell", "c")
 	is("\"a\"b\nc\n", "line 1: a quote inside a quoted cell is not doubled", "c")
 	is("a\n\"b\n\nc", "a", "line 2: "+notClosed, "c")
 	is("a\n\xff\nb", "a", "line 2: not valid UTF-8: save the file as CSV UTF-8", "b")
@@ -127,7 +127,7 @@ func TestVoucherCSV(t *testing.T) {
 		"line 4: has no code",
 		`line 5: DISCOUNT_TYPE has the unknown value "AMUNT"; did you mean "AMOUNT"?`,
 		"line 6: value must be an integer",
-		`line 7: start-date must be a time like 2026-11-23T10:00:00.000Z or a day like 2026-11-23, not "soon"`,
+		`line 7: start-date must be a time like 2026-11-23T10:00:00.000Z or a date like 2026-11-23, not "soon"`,
 		"line 8: Redemption Quantity must not be negative",
 		"line 9: metadata must be a JSON object",
 		`{"code":"A7"}`,

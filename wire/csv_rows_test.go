@@ -26,15 +26,15 @@ func TestAnEmptyBalanceIsNoFullCard(t *testing.T) {
 			t.Errorf("%q:\n got %s\nwant %s", file, got, want)
 		}
 	}
-	const empty = "(Balance is empty: write what the card has left, 0 if that is nothing)"
+	const empty = "(Balance is empty: enter the remaining balance, or 0 for an empty card)"
 	is(VoucherGift, "Code,Balance\nA,12.50\nB,\nC,0\n", "A=1250 "+empty+" C=0")
 	is("", "Code,Balance\nA,12.50\nB,\n", "A=1250 "+empty)
 	is("", "Code,Gift amount,Balance\nA,50.00,12.50\nB,50.00,\n", "A=1250 "+empty)
-	is(VoucherGift, "Code,Balance\nA,12.50\nB,-\n", `A=1250 (Balance is "-": write what the card has left, 0 if that is nothing)`)
+	is(VoucherGift, "Code,Balance\nA,12.50\nB,-\n", `A=1250 (Balance is "-": enter the remaining balance, or 0 for an empty card)`)
 	is(VoucherDiscount, "Code,Balance\nA,\n", "A")
 	is("", "Code,Discount type,Value,Balance\nA,PERCENT,10,\nB,,,12.50\n", "A B=1250")
 	is("", "Code,Limit,Balance\nA,5,\n", "A")
-	is(VoucherLoyalty, "Code,Loyalty balance\nA,5\nB,\n", "A (Loyalty balance is empty: write what the card has left, 0 if that is nothing)")
+	is(VoucherLoyalty, "Code,Loyalty balance\nA,5\nB,\n", "A (Loyalty balance is empty: enter the remaining balance, or 0 for an empty card)")
 }
 
 // Without this the last line of a spreadsheet is a code that everybody guesses, with the uses of all others.
@@ -45,12 +45,12 @@ func TestASumOfLimitsIsNoCode(t *testing.T) {
 			t.Errorf("%q:\n got %s\nwant %s", file, got, want)
 		}
 	}
-	const sum = "(is the sum of the rows above, and no code)"
+	const sum = "(is the total of the rows above, not a code)"
 	for _, word := range strings.Fields("Total Summe Razem Totals: TOTAL") {
 		is(VoucherDiscount, "Code,Limit\nA,100\nB,50\n"+word+",150\n", "A B "+sum)
 		is(VoucherDiscount, "Code,Limit,Redeemed quantity\nA,,3\nB,,4\n"+word+",,7\n", "A B "+sum)
 	}
-	is(VoucherDiscount, "Code,Limit,Valid until\nA,100,soon\nB,50,\nTotal,150,\n", `(Valid until is "soon", which is no date that can be read: write it like 2026-11-23, or 2026-11-23T10:00:00Z) B `+sum)
+	is(VoucherDiscount, "Code,Limit,Valid until\nA,100,soon\nB,50,\nTotal,150,\n", `(Valid until is "soon", which is not a recognized date: write it like 2026-11-23, or 2026-11-23T10:00:00Z) B `+sum)
 	is("", "Code,Discount type,Value,Limit\nA,PERCENT,10,100\nB,PERCENT,10,50\nTOTAL,PERCENT,20,500\n", "A B TOTAL")
 	is(VoucherDiscount, "Code,Limit\nRELAX,50\nBALANCE,100\n", "RELAX BALANCE")
 	for _, row := range []string{"Saldo,37.50", "Open balance,37.50", "Average,18.75"} {
@@ -77,7 +77,7 @@ func TestNoWayOutGivesMoneyBack(t *testing.T) {
 	says("Code,Value,Used\nA,50.00,1\n", "", "redeemed_quantity")
 	says("Code,Value,Uses left\nA,50.00,1\n", "", "redemption_quantity")
 	for _, name := range []string{"Discount", "Percent off", "Amount off", "Rabatt"} {
-		says("Code,"+name+"\nA,10%\n", "", "call the column value")
+		says("Code,"+name+"\nA,10%\n", "", "rename the column to value")
 	}
 	says("Code,Value,Valid over $50\nA,50.00,yes\n", "--drop 'Valid over $50'")
 	says("Code,Value,Only Ann's\nA,50.00,yes\n", `--drop 'Only Ann'\''s'`)

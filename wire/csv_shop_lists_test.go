@@ -74,7 +74,7 @@ func TestEndsAsPeopleAndDatabasesWriteThem(t *testing.T) {
 		shopList(t, "Code,Discount,Expires\nA,10%,\""+moment+"\"\n", "A-10% 2028-12-31T23:59")
 	}
 	for _, unclear := range []string{"Dec 28", "12/28", "13/2028", "yes", "2028"} {
-		shopList(t, "Code,Discount,Expires\nA,10%,"+unclear+"\n", fmt.Sprintf(`(Expires is %q, which is no date that can be read…`, unclear))
+		shopList(t, "Code,Discount,Expires\nA,10%,"+unclear+"\n", fmt.Sprintf(`(Expires is %q, which is not a recognized date…`, unclear))
 	}
 }
 
@@ -94,9 +94,9 @@ func TestKindsOfDiscountsInWords(t *testing.T) {
 	kind("Store credit", "A=1250/1250")
 	kind("Geschenkkarte", "A=1250/1250")
 	for _, words := range []string{"Fixed product discount", "Fester Produktrabatt", "Amount off products", "by_fixed", "Free shipping", "Buy X get Y", "Percentage off shipping", "buy_x_get_y"} {
-		kind(words, fmt.Sprintf("(Type has the unknown value %q; known are DISCOUNT_VOUCHER…", words))
+		kind(words, fmt.Sprintf("(Type has the unknown value %q; valid values: DISCOUNT_VOUCHER…", words))
 	}
-	shopList(t, "Code,Type,Amount\nA,fixed,5.50\n", "(Type is \"fixed\": write AMOUNT…")
+	shopList(t, "Code,Type,Amount\nA,fixed,5.50\n", "(Type is \"fixed\": use AMOUNT…")
 }
 
 // Without this the minus of a discount, or a currency that is said twice, costs the row.
@@ -111,15 +111,15 @@ func TestWhatIsLeftOfCards(t *testing.T) {
 	shopList(t, "Gift card,Amount,Used,Left\nA,€50,€12.50,€37.50\nB,€50,€0,€50\n", `A=3750/5000{"Used":"€12.50"} B=5000/5000{"Used":"€0"}`)
 	shopList(t, "Code,Gift value,Remaining,Spent\nA,50.00,12.50,37.50\nB,50.00,50.00,0.00\n", `A=1250/5000{"Spent":"37.50"} B=5000/5000`)
 	shopList(t, "Gift card,Amount,Redeemed\nA,€50,€12.50\nB,€50,€0\n", "A=3750/5000 B=5000/5000")
-	shopList(t, "Gift card,Amount,Redeemed\nA,€50,3\n", "refused: Redeemed says that the code was used (3)…")
+	shopList(t, "Gift card,Amount,Redeemed\nA,€50,3\n", "refused: Redeemed indicates that the code was used (3)…")
 	shopList(t, "Gift Card #,Amt Remaining,Exp\nA,€25.50,12/2028\n", "A=2550 2029-01-01")
 	shopList(t, "Number,Balance\nA-1,25.50\n", "A-1=2550")
 	shopList(t, "Code,Discount,Limit,Remaining\nA,10%,100,88\nB,10%,1,0\n", "A-10% 12/100 B-10% 1/1")
-	shopList(t, "Gift card,Left,Used\nA,25.50,yes\n", `(is said to be used ("yes"), and nothing says what is left…`)
+	shopList(t, "Gift card,Left,Used\nA,25.50,yes\n", `(is marked as used ("yes"), but the remainder is unknown…`)
 	if got := codesOf(t, VoucherGift, "Code,Value,Remaining\nA,50.00,12.50\n"); got != "A=1250" {
 		t.Error(got)
 	}
-	shopList(t, "Code,Value,Remaining\nA,50,12.50\n", `refused: Remaining says "12.50", which may be what is left…`)
+	shopList(t, "Code,Value,Remaining\nA,50,12.50\n", `refused: Remaining is "12.50", which may mean remaining…`)
 }
 
 // Without this a number of cents becomes a hundred times the money.
@@ -136,7 +136,7 @@ func TestUsesAndTheirLimitInOneCell(t *testing.T) {
 	for _, name := range []string{"Usage", "Used", "Uses", "Usage / Limit", "Times used"} {
 		shopList(t, "Code,Discount,"+name+"\nA,10%,3/100\nB,10%,0 / 1\nC,10%,5 of 10\nD,10%,2 / ∞\n", "A-10% 3/100 B-10% 0/1 C-10% 5/10 D-10% 2/∞")
 	}
-	shopList(t, "Code,Discount,Used,Limit\nA,10%,3/100,100\nB,10%,3/100,50\n", "A-10% 3/100 (has a column that says how often it was used and can be, and another…")
+	shopList(t, "Code,Discount,Used,Limit\nA,10%,3/100,100\nB,10%,3/100,50\n", "A-10% 3/100 (has conflicting usage limits…")
 }
 
 // Without this the words of shops, screens and databases for the same few columns have to be written anew.
@@ -150,18 +150,18 @@ func TestMoreNamesOfColumns(t *testing.T) {
 		`A=1250 2029-01-01{"Activation Date":"2026-01-04","Card type":"Plastic","Last Activity":"2026-05-01"}`)
 	shopList(t, "Gutscheinnummer;Restwert;Ausstellungswert;Letzte Buchung\nA;12,50;50,00;04.01.2026\n", "line 1: the header row…")
 	shopList(t, "Gutscheinnummer,Restwert,Ausstellungswert,Letzte Buchung\nA,12.50,50.00,04.01.2026\n", `A=1250{"Ausstellungswert":"50.00","Letzte Buchung":"04.01.2026"}`)
-	shopList(t, "Code,Discount,Activation date\nA,10%,2028-01-01\n", "refused: the numbers, dates or yes and no under Activation date…")
+	shopList(t, "Code,Discount,Activation date\nA,10%,2028-01-01\n", "refused: the unrecognized column Activation date…")
 }
 
 // Without this a code for everybody and everything is refused, as if it were for somebody alone.
 func TestColumnsThatLimitNothing(t *testing.T) {
 	shopList(t, "Code,Discount,Applies to,Customer eligibility,Countries\nA,10%,All products,Everyone,All\nB,10%,Entire order,All customers,any\n", "A-10%…")
-	shopList(t, "Code,Discount,Applies to\nA,10%,Shoes\n", `refused: Applies to says "Shoes"…`)
-	shopList(t, "Code,Discount,Product\nA,10%,Shoes\nB,10%,\n", `refused: Product says "Shoes", which may be what the discount is for…`)
+	shopList(t, "Code,Discount,Applies to\nA,10%,Shoes\n", `refused: Applies to is "Shoes"…`)
+	shopList(t, "Code,Discount,Product\nA,10%,Shoes\nB,10%,\n", `refused: Product is "Shoes", which may be a product restriction…`)
 	shopList(t, "Code,Discount,Product\nA,10%,All products\n", `A-10%{"Product":"All products"}`)
 	shopList(t, "Card,Balance,Product\nA,12.50,Gift card S\n", `A=1250{"Product":"Gift card S"}`)
-	shopList(t, "Code,Discount,Excluded brands\nA,10%,all\n", `refused: Excluded brands says "all"…`)
-	shopList(t, "Code,Discount,Used\nA,10%,all\n", "refused: Used says that the code was used (all)…")
+	shopList(t, "Code,Discount,Excluded brands\nA,10%,all\n", `refused: Excluded brands is "all"…`)
+	shopList(t, "Code,Discount,Used\nA,10%,all\n", "refused: Used indicates that the code was used (all)…")
 }
 
 // Without this a code that is to start later can be used at once, or is off for ever.
@@ -185,8 +185,8 @@ func TestCodesThatWorkNoMore(t *testing.T) {
 	for _, period := range []string{"01/01/2028 - 12/31/2028", "1.1.2028–31.12.2028", "2028-01-01 to 2028-12-31", "Jan 1, 2028 - Dec 31, 2028"} {
 		shopList(t, "Code,Discount,Validity\nA,10%,\""+period+"\"\n", "A-10% 2028-01-01 2029-01-01")
 	}
-	shopList(t, "Code,Discount,Validity\nA,10%,30 days\n", `(Validity is "30 days", which counts from a day that the row does not have: correct its first day, or its last)`)
-	shopList(t, "Code,Discount,Valid\nA,10%,on Mondays\n", "refused: Valid says \"on Mondays\"…")
+	shopList(t, "Code,Discount,Validity\nA,10%,30 days\n", `(Validity is "30 days", which is relative to a date that the row lacks: set its start or expiration date)`)
+	shopList(t, "Code,Discount,Valid\nA,10%,on Mondays\n", "refused: Valid is \"on Mondays\"…")
 }
 
 // Without this 10 is an amount where the next cell says that it is per cent, and a limit in words is none.
@@ -214,8 +214,8 @@ func TestUnitsAndLimitsInWords(t *testing.T) {
 
 // Without this the 50 euros of a list that a person wrote are half of one, as they are for a program that counts cents.
 func TestWholeNumbersOfPeople(t *testing.T) {
-	shopList(t, "Gift card code,Value\nA,50\nB,25\n", `refused: Value is "50" in line 2, and no row tells in which unit money is…`)
-	shopList(t, "Code,Type,Value\nA,Fixed discount,5\n", `refused: Value is "5" in line 2, and no row tells…`)
+	shopList(t, "Gift card code,Value\nA,50\nB,25\n", `refused: Value is "50" in line 2, and the unit of amounts is ambiguous…`)
+	shopList(t, "Code,Type,Value\nA,Fixed discount,5\n", `refused: Value is "5" in line 2, and the unit of amounts…`)
 	for _, code := range []string{"Code", "Coupon code", "promo_code", "card number"} { // as docs/reference/import-formats.md has it
 		shopList(t, code+",Type,Value\nA,AMOUNT,500\n", "A-500")
 	}
@@ -234,7 +234,7 @@ func TestHeadersOfTillsAndInterfaces(t *testing.T) {
 	shopList(t, "Code,Value Type,Value\nA,percentage,-10.0\n", "A-10%")
 	shopList(t, "Code,Amount Type,Amount\nA,percent,10\n", "A-10%")
 	shopList(t, "Card number,Balance,Activated\nA,12.50,2026-01-04\nB,12.50,no\nC,12.50,yes\n", `A=1250{"Activated":"2026-01-04"} B=1250 off C=1250`)
-	shopList(t, "Code,Discount type,Value\nA,fixed amount,-5.0\n", "refused: Value is \"5.0\" in line 2, and no row tells in which unit money is. Say it with --amounts major for 5.00 EUR…")
+	shopList(t, "Code,Discount type,Value\nA,fixed amount,-5.0\n", "refused: Value is \"5.0\" in line 2, and the unit of amounts is ambiguous. Use --amounts major for 5.00 EUR…")
 	how := utcEuros()
 	how.Zone = "Europe/Berlin"
 	for _, name := range []string{"Expires (UTC)", "Expires UTC", "Redeem By (GMT)"} {
@@ -260,9 +260,9 @@ func TestDatesAndStatesInOtherLanguages(t *testing.T) {
 
 // Without this a code for thirty days works for ever, and who means 10 per cent is asked in which unit money is.
 func TestWhatNobodySays(t *testing.T) {
-	shopList(t, "Code,Discount,Start,Duration\nA,10%,2028-01-01,30 days\n", `refused: Duration says "30 days", which may limit…`)
-	shopList(t, "Code,Discount,Limit,Period\nA,10%,1,per month\n", `refused: Period says "per month"…`)
-	const what = ", and nothing says of what: write 10 % or 10 EUR, or call the column gift_amount if these are cards)"
+	shopList(t, "Code,Discount,Start,Duration\nA,10%,2028-01-01,30 days\n", `refused: Duration is "30 days", which may affect the code's limits…`)
+	shopList(t, "Code,Discount,Limit,Period\nA,10%,1,per month\n", `refused: Period is "per month"…`)
+	const what = ", without a unit: write 10 % or 10 EUR, or rename the column to gift_amount for gift cards)"
 	shopList(t, "Code,Discount\nA,10\nB,15%\n", `(Discount is "10"`+what+" B-15%")
 	shopList(t, "Code,Value,Currency\nA,10,EUR\n", `(Value is "10"`+what)
 	shopList(t, "Gift card,Value,Times used\nA,€50,3\n", "A=5000/5000 3/") // which is refused where no balance stands
@@ -271,8 +271,8 @@ func TestWhatNobodySays(t *testing.T) {
 // Without this a limit for each customer is a note, since its name speaks of customers.
 func TestYesUnderCustomers(t *testing.T) {
 	shopList(t, "Code,Discount,Einmalig pro Kunde\nA,10%,ja\n", "A-10% each1")
-	shopList(t, "Code,Discount,Stammkunden\nA,10%,nein\n", "refused: the numbers, dates or yes and no under Stammkunden…")
-	shopList(t, "Code,Discount,Kunde nur einmal\nA,10%,ja\n", `refused: Kunde nur einmal says "ja", which may limit…`)
+	shopList(t, "Code,Discount,Stammkunden\nA,10%,nein\n", "refused: the unrecognized column Stammkunden…")
+	shopList(t, "Code,Discount,Kunde nur einmal\nA,10%,ja\n", `refused: Kunde nur einmal is "ja", which may affect the code's limits…`)
 	shopList(t, "Code,Discount,Kunde nur einmal\nA,10%,nein\n", `A-10%{"Kunde nur einmal":"nein"}`)
 	shopList(t, "Code,Discount,Once per customer,Total limit,Uses so far\nA,10%,Yes,500,0\n", "A-10% 0/500 each1")
 	shopList(t, "Card no,Denomination,Activated,Balance,PIN\nA,50,Y,12.50,1234\n", `A=1250{"Denomination":"50","PIN":"1234"}`)

@@ -10,12 +10,12 @@ import (
 func TestCodesAreStoredAsTheyAreTyped(t *testing.T) {
 	code := func(v *VoucherImport) string { return fmt.Sprintf("%+q", v.Code) }
 	got := understood(t, "code,discount\n\u200bA-1\u00a0,10%\nA\u20112,10%\n6012 3456 7890 1234,10%\n6012\u00a03456\u00a07890,10%\n12 34,10%\nＡ-5,10%\nA B C,10%\nMAR-12,10%\n12-Mar,10%\n\"60,001\",10%\n", euros(), code)
-	want := `"A-1" "A-2" "6012345678901234" "601234567890" "1234" "A-5" "A B C" "MAR-12" (has 12-Mar for a code, as a spreadsheet makes of MAR-12: ` +
-		"format the column as text, and put the original in again. If it is the code, write it in capitals) (has 60,001 for a code, as a spreadsheet shows a number with thousands marks: write the code without them)"
+	want := `"A-1" "A-2" "6012345678901234" "601234567890" "1234" "A-5" "A B C" "MAR-12" (has the code 12-Mar, probably converted by a spreadsheet from a value like MAR-12: ` +
+		"format the column as text and re-enter the original. If the code is correct, write it in uppercase) (has the code 60,001, formatted as a number: remove the thousands separators)"
 	if got != want {
 		t.Errorf("got %s\nwant %s", got, want)
 	}
-	for cell, want := range map[string]string{"10012345.0": "without .0", "TEA&amp;CUP": "as a web page has it", "<b>A-1</b>": "as a web page has it", "A&B": `"A&B"`, "1.0": `"1.0"`, "<3": `"<3"`} {
+	for cell, want := range map[string]string{"10012345.0": "without .0", "TEA&amp;CUP": "which contains HTML", "<b>A-1</b>": "which contains HTML", "A&B": `"A&B"`, "1.0": `"1.0"`, "<3": `"<3"`} {
 		if got := understood(t, "code,discount\n"+cell+",10%\n", euros(), code); !strings.Contains(got, want) {
 			t.Errorf("%s: %s, want %s", cell, got, want)
 		}
@@ -40,7 +40,7 @@ func TestCodesThatWereUsedInPart(t *testing.T) {
 		}
 	}
 	bad := func(said string) string {
-		return fmt.Sprintf("(is said to be used (%q), and nothing says what is left: say it in gift_balance or redeemed_quantity)", said)
+		return fmt.Sprintf("(is marked as used (%q), but the remainder is unknown: set gift_balance or redeemed_quantity)", said)
 	}
 	is("Code,Discount,Limit,Status\nA,10%,100,partially redeemed\nB,10%,1,partly used\nC,10%,100,unused\n", bad("partially redeemed")+" "+bad("partly used")+" C:0")
 	is("Code,Discount,Limit,Used,Status\nA,10%,100,40,partially redeemed\n", "A:40")
@@ -78,11 +78,11 @@ func TestListsInTheWordsOfTheShop(t *testing.T) {
 		is(names+"\nA,10%,100,40\n", "A-1000% 40/100")
 	}
 	is("Code,Discount\nA,\"1.250,00 TL\"\nB,10% off\nC,5 € Rabatt\n", "A-125000TRY 0/0 B-1000% 0/0 C-500 0/0")
-	is("Code,Discount\nA,5 taler\n", `(Discount is "5 taler", which has words beside the number that are no known currency: write its code there, such as EUR)`)
-	is("Code,Percent off,Amount off\nA,10,\nB,,5.50\nC,0,7.50\nD,10,5.50\n", `A-1000% 0/0 B-550 0/0 C-750 0/0 (Amount off says "5.50", and another column "10": a code takes off one of them)`)
-	is("Code,Discount\nA,€12.50\nB,€1.250\n", `refused: Discount is "€1.250" in line 3, which may be a thousand or a fraction…`)
+	is("Code,Discount\nA,5 taler\n", `(Discount is "5 taler", which has an unrecognized currency: use a currency code, such as EUR)`)
+	is("Code,Percent off,Amount off\nA,10,\nB,,5.50\nC,0,7.50\nD,10,5.50\n", `A-1000% 0/0 B-550 0/0 C-750 0/0 (Amount off is "5.50", but another column has "10": a code can have only one discount)`)
+	is("Code,Discount\nA,€12.50\nB,€1.250\n", `refused: Discount is "€1.250" in line 3, which has an ambiguous separator…`)
 	is("Code,Discount\nA,€12.50\nB,\"€1,250\"\n", "A-1250 0/0 B-125000 0/0")
-	is("Name,Email\nAnn,ann@shop.example\n", "line 1: the header row has no column named code; it has Name, Email. Give this name to the column that has the codes. A list of customers is read by scrip customers import")
+	is("Name,Email\nAnn,ann@shop.example\n", "line 1: the header row has no column named code; it has Name, Email. Rename the column that contains the codes. To import customers, use scrip customers import")
 }
 
 // Without it a code with a blank in its name is left behind when a shop moves, if those above it are cards.

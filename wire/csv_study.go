@@ -24,7 +24,7 @@ const codesOfPrograms = " code vouchercode couponcode promocode cardcode cardnum
 // out what how leaves open; Understood has the result. The error is a *CSVError.
 func ReadVouchers(header []string, rows Rows, how ImportReading, study bool) (*VoucherCSV, error) {
 	if IsOfRejects(header) {
-		return nil, &CSVError{Line: rows.Line(), Message: "this is a list of rows that were rejected, and no list of codes. Import the first file again, with these rows corrected: codes that are there already stay as they are"}
+		return nil, &CSVError{Line: rows.Line(), Message: "this is a report of rejected rows, not a file of codes. Correct these rows in the original file and import it again; existing codes are not changed"}
 	}
 	u, err := newUnderstanding(how, study)
 	if err != nil {
@@ -116,7 +116,7 @@ func (v *VoucherCSV) Columns() (all []ImportColumn) {
 func (u *understanding) form(c *csvColumn) string {
 	switch c.name {
 	case "start_date", "expiration_date":
-		text := "a day without a time is whole, in " + u.zone.String()
+		text := "dates without a time cover the whole day in " + u.zone.String()
 		for _, f := range u.Forms {
 			if f.Column == c.header {
 				text = dateForm(f) + "; " + text
@@ -157,11 +157,11 @@ func (v *VoucherCSV) Notes() (notes []string) {
 	case currency == "":
 	case u.Amounts == AmountsMajor && exponent(currency) == 0: // as anybody would
 	case u.Amounts == AmountsMajor:
-		notes = append(notes, "money is read as it is written: 12.50 is "+Money(125*pow10(exponent(currency))/10, currency))
+		notes = append(notes, "amounts are read in major units: 12.50 is "+Money(125*pow10(exponent(currency))/10, currency))
 	case u.Amounts == AmountsMinor && !v.export && u.supposed() != "":
 		notes = append(notes, u.supposed())
 	case u.Amounts == AmountsMinor:
-		notes = append(notes, "money is read in the smallest unit: 1250 is "+u.shows(1250, currency))
+		notes = append(notes, "amounts are read in minor units: 1250 is "+u.shows(1250, currency))
 	}
 	for _, f := range u.Forms {
 		notes = append(notes, f.Column+" is read as "+dateForm(f))
@@ -170,7 +170,7 @@ func (v *VoucherCSV) Notes() (notes []string) {
 		notes = append(notes, spelling.LeftOut(left))
 	}
 	if u.morning.line > 0 && (u.From == "" || u.From == "none") {
-		notes = append(notes, u.morning.String()+": the code ends when this day begins. If it is the last day, write it without a time")
+		notes = append(notes, u.morning.String()+": the code expires at the start of this day. To include the day, omit the time")
 	}
 	return notes
 }

@@ -89,7 +89,7 @@ func (row *csvRow) finishTargets() *FieldError {
 	d := row.out.Discount
 	if c := row.out.Conditions; c != nil && c.ApplicableTo() != nil {
 		if d == nil && row.kindSoFar() != VoucherDiscount {
-			return fieldErr(KeyInvalidPayload, "except", "says what a discount is not for, and the row has none")
+			return fieldErr(KeyInvalidPayload, "except", "has exclusions, but the row has no discount")
 		}
 		row.how.noteCollections(c.ExceptCollections)
 	}
@@ -104,7 +104,7 @@ func (row *csvRow) finishTargets() *FieldError {
 		return nil
 	}
 	if d == nil && row.offOnce {
-		return fieldErr(KeyInvalidPayload, "", "says what it is for, and not what it gives: correct what it gives")
+		return fieldErr(KeyInvalidPayload, "", "has a product restriction but no discount value: add the value as a correction")
 	}
 	if d == nil || len(d.ApplicableTo) > 0 {
 		return fieldErr(KeyInvalidPayload, "applicable_to", "needs a discount_type and a value in the same row")

@@ -65,10 +65,10 @@ func (u *understanding) losses() (unclear []string) {
 		}
 		text := fmt.Sprintf("%s (%s in line %d)", l.why, rows, l.line)
 		if !l.needed && FormOf(l.cell).Day != 0 {
-			text = text + ". If it is their end, these codes will never end without it"
+			text = text + ". If this is their expiration date, the codes will never expire without it"
 		}
 		if !l.needed {
-			text += ". To import the codes without it, say --drop " + ShellWord(l.column)
+			text += ". To import the codes without it, use --drop " + ShellWord(l.column)
 		}
 		unclear = append(unclear, text)
 	}
@@ -206,12 +206,12 @@ func (u *understanding) date(column, cell string, line int, end bool) (t Time, w
 		as.order, as.time, as.known = order, w.at(order, u.zone, end), true
 	}
 	if end && (as.time == 0 || w.instant.IsZero() && as.time < firstDays) { // an export of ours has instants, and no 0
-		return 0, "is what programs write where there is no date: leave the cell empty for a code that does not end"
+		return 0, "is a placeholder date: leave the cell empty for a code that never expires"
 	}
 	return as.time, ""
 }
 
-const twoDays = "may be two days: write it like 2026-11-23"
+const twoDays = "is an ambiguous date: write it like 2026-11-23"
 
 // firstDays are those of 1970, in any time zone. A program writes them, or 1900, of a date that it does not have.
 const firstDays = Time(48 * time.Hour / time.Millisecond)
@@ -347,10 +347,10 @@ func (u *understanding) settleAmounts() (unclear []string) {
 	}
 	u.settleThousands()
 	if s.open.line > 0 && u.Decimal == "" {
-		return []string{fmt.Sprintf("%s, which may be a thousand or a fraction. Write the column without thousands marks, and fractions with a point", s.open)}
+		return []string{fmt.Sprintf("%s, which has an ambiguous separator. Remove thousands separators from the column and use a decimal point", s.open)}
 	}
 	if s.small.line > 0 && !s.large {
-		unclear = append(unclear, fmt.Sprintf("%s, and no per cent of the file is more than 1. Write 15 for 15 %%, or %q if it is that little", s.small, s.small.cell+" %"))
+		unclear = append(unclear, fmt.Sprintf("%s, and no percentage in the file is above 1. Write 15 for 15 %%, or %q if the small value is intended", s.small, s.small.cell+" %"))
 	}
 	if u.Amounts != "" {
 		return unclear

@@ -54,7 +54,7 @@ func (u *understanding) askUnit(at place, currency string) string {
 	major, minor, _ := u.either(at, currency)
 	u.doubts = append(u.doubts, Doubt{Kind: QuestionAmounts, Column: at.column, Cell: at.cell, Line: at.line,
 		Ways: []ImportChoice{{Means: AmountsMajor, Value: major}, {Means: AmountsMinor, Value: minor}}})
-	return fmt.Sprintf("%s, and no row tells in which unit money is. Say it with --amounts major for %s, or --amounts minor for %s", at, major, minor)
+	return fmt.Sprintf("%s, and the unit of amounts is ambiguous. Use --amounts major for %s, or --amounts minor for %s", at, major, minor)
 }
 
 // either is an amount in both units. both is false where it would be too much in the larger one.
@@ -77,7 +77,7 @@ func (u *understanding) supposed() string {
 	if !both {
 		return ""
 	}
-	return fmt.Sprintf("%s, and is read as %s: no row tells in which unit money is. Say it with --amounts major for %s, or --amounts minor for %s", s.known, minor, major, minor)
+	return fmt.Sprintf("%s, and is read as %s: the unit of amounts is ambiguous. Use --amounts major for %s, or --amounts minor for %s", s.known, minor, major, minor)
 }
 
 // smallest is an amount in the smallest unit of whoever wrote the file, in ours.

@@ -26,9 +26,9 @@ func TestSpentCardsStaySpent(t *testing.T) {
 		shopList(t, "Gift card code,Value,"+name+" (€)\nA,€50,0\nB,€50,12.50\n", "A=0/5000 B=1250/5000")
 	}
 	for _, name := range []string{"Ausgegeben", "Wydano", "Xyz", "Felhasználtuk", "Xyz (€)"} { // spent, or handed out; or nobody knows
-		shopList(t, "Gift card code,Value,"+name+"\nA,€50,€50\n", "refused: the numbers, dates or yes and no under "+name+" may be money…")
+		shopList(t, "Gift card code,Value,"+name+"\nA,€50,€50\n", "refused: the unrecognized column "+name+" may contain amounts…")
 	}
-	shopList(t, "Code,Discount,Used (€)\nA,10%,5\n", "(redeemed_amount says that money was spent, and of a discount uses are counted…")
+	shopList(t, "Code,Discount,Used (€)\nA,10%,5\n", "(redeemed_amount is an amount spent, but discounts count uses…")
 }
 
 // Without this a code that was used works again, since its list counts uses in pieces.
@@ -37,7 +37,7 @@ func TestUsedCodesStayUsed(t *testing.T) {
 		for _, unit := range []string{" (pcs)", " (db)", " db", " (Stk.)", " (szt.)", " (ks)", " (x)", " (adet)"} {
 			shopList(t, "Code,Discount,"+name+unit+"\nA,10%,1\nB,10%,0\n", "A-10% 1/ B-10% 0/")
 		}
-		shopList(t, "Code,Discount,"+name+"\nA,10%,1\n", "refused: "+name+" says that the code was used (1), and may count uses or money…")
+		shopList(t, "Code,Discount,"+name+"\nA,10%,1\n", "refused: "+name+" indicates that the code was used (1), but may be a count or an amount…")
 	}
 	for _, name := range strings.Split(leftWords, "|") {
 		shopList(t, "Code,Discount,"+name+" (pcs)\nA,10%,3\nB,10%,0\n", "A-10% 0/3 B-10% 1/1")
@@ -49,11 +49,11 @@ func TestUsedCodesStayUsed(t *testing.T) {
 func TestHowOftenACodeCanBeUsed(t *testing.T) {
 	for _, name := range strings.Split("Felhasználható|Beváltható|Einlösbar|Verwendbar|Utilisable|Canjeable|Utilizzabile|Použitelné|Kullanılabilir|Usable", "|") {
 		shopList(t, "Code,Discount,"+name+"\nA,10%,500\nB,10%,yes\nC,10%,no\nD,10%,2028-12-31\nE,10%,1\nF,10%,0\nG,10%,5 x\nH,10%,unlimited\n", "A-10% 0/500 B-10% C-10% off D-10% 2029-01-01 E-10% F-10% off G-10% 0/5 H-10% 0/∞")
-		shopList(t, "Gift card code,Value,"+name+"\nA,€50,500\n", `refused: `+name+` says "500", which may be what is left…`)
+		shopList(t, "Gift card code,Value,"+name+"\nA,€50,500\n", `refused: `+name+` is "500", which may mean remaining…`)
 		shopList(t, "Gift card code,Value,"+name+" (€)\nA,€50,12.50\n", "A=1250/5000")
 		shopList(t, "Gift card code,Value,"+name+"\nA,€50,€12.50\nB,€50,yes\n", "A=1250/5000 B=5000/5000")
-		shopList(t, "Code,Discount,Times used,"+name+"\nA,10%,0,500\nB,10%,40,500\n", "A-10% 0/500 ("+name+" says \"500\", which may be what is left or what was used…")
-		shopList(t, "Code,Discount,Limit,"+name+"\nA,10%,500,1\n", "("+name+" says \"1\", which may be what is left or what was used…")
+		shopList(t, "Code,Discount,Times used,"+name+"\nA,10%,0,500\nB,10%,40,500\n", "A-10% 0/500 ("+name+" is \"500\", which may mean remaining or used…")
+		shopList(t, "Code,Discount,Limit,"+name+"\nA,10%,500,1\n", "("+name+" is \"1\", which may mean remaining or used…")
 	}
 	for _, name := range strings.Split("Még felhasználható|Még beváltható|Noch einlösbar|Encore utilisable|Ancora utilizzabile|Do wykorzystania", "|") {
 		shopList(t, "Code,Discount,"+name+"\nA,10%,500\nB,10%,0\n", "A-10% 0/500 B-10% 1/1")
@@ -62,6 +62,6 @@ func TestHowOftenACodeCanBeUsed(t *testing.T) {
 		shopList(t, "Code,Discount,"+name+"\nA,10%,1\nB,10%,3\n", "A-10% each1 B-10% each3")
 	}
 	for _, name := range strings.Split("Hányszor|Wie oft|How often|Combien de fois|Cuántas veces|Quante volte|Hoe vaak|Ile razy|Kolikrát", "|") {
-		shopList(t, "Code,Discount,"+name+"\nA,10%,500\n", "refused: "+name+` says "500", which may be what is left or what was used…`)
+		shopList(t, "Code,Discount,"+name+"\nA,10%,500\n", "refused: "+name+` is "500", which may mean remaining or used…`)
 	}
 }

@@ -184,7 +184,7 @@ func (row *csvRow) settleUses() *FieldError {
 	r := &row.out.Redemption
 	if row.most.Set {
 		if r.Quantity.Set && r.Quantity != row.most {
-			return fieldErr(KeyInvalidPayload, "", "has a column that says how often it was used and can be, and another that says another limit")
+			return fieldErr(KeyInvalidPayload, "", "has conflicting usage limits in two columns")
 		}
 		r.Quantity = row.most
 	}
@@ -194,7 +194,7 @@ func (row *csvRow) settleUses() *FieldError {
 	}{{row.single, &r.Quantity}, {row.once, &r.PerCustomer}} {
 		switch once := f.said.Or(false); {
 		case once && f.limit.Set && (f.limit.Null || f.limit.Value != 1):
-			return fieldErr(KeyInvalidPayload, "", "has a column that says one use, and another that says more")
+			return fieldErr(KeyInvalidPayload, "", "is single-use in one column, but has a higher limit in another")
 		case once:
 			*f.limit = Some[int64](1)
 		case f.said.Set && f.limit == &r.Quantity && !f.limit.Set:
@@ -211,9 +211,9 @@ func (row *csvRow) settleUses() *FieldError {
 	limit, limited := r.Quantity.Get()
 	switch {
 	case row.out.Type == VoucherGift && !row.gift.Balance.Set:
-		return fieldErr(KeyInvalidPayload, "", "has uses left, and nothing says what the card has left: say it in gift_balance")
+		return fieldErr(KeyInvalidPayload, "", "has uses left, but no remaining balance is given: set gift_balance")
 	case limited && left > limit, limited && r.RedeemedQuantity.Set && r.RedeemedQuantity.Value != limit-left:
-		return fieldErr(KeyInvalidPayload, "", "has %d uses left, which does not fit how often it can be used and was", left)
+		return fieldErr(KeyInvalidPayload, "", "has %d uses left, which conflicts with its usage limit and count", left)
 	case limited:
 		r.RedeemedQuantity = Some(limit - left)
 	case left == 0 && r.RedeemedQuantity.Or(0) == 0:
@@ -239,7 +239,7 @@ func (row *csvRow) left() *FieldError {
 		row.out.Redemption.RedeemedQuantity = Some[int64](1)
 		return nil
 	}
-	return fieldErr(KeyInvalidPayload, "", "is said to be used (%q), and nothing says what is left: say it in gift_balance or redeemed_quantity",
+	return fieldErr(KeyInvalidPayload, "", "is marked as used (%q), but the remainder is unknown: set gift_balance or redeemed_quantity",
 		shown(cmp.Or(row.usedUp, row.usedPart, row.usedAt)))
 }
 

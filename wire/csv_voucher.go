@@ -276,7 +276,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	case len(refused) == 1:
 		return says, refused[0]
 	case refused != nil: // all of them, so that one look at the list is enough
-		return says, refused[0] + ". The same goes for " + listed(refused[1:])
+		return says, refused[0] + ". The same applies to " + listed(refused[1:])
 	}
 	if no = v.settleCode(out); no != "" {
 		return says, no
@@ -345,7 +345,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 			continue
 		}
 		if t := column.twin; t >= 0 && cells[t] != "" && !v.agree(cells[t], cell) {
-			failed = cmp.Or(failed, fmt.Sprintf("%s and %s are the same, and say %q and %q", v.columns[t].header, column.header, shown(cells[t]), shown(cell)))
+			failed = cmp.Or(failed, fmt.Sprintf("%s and %s are the same field, but contain %q and %q", v.columns[t].header, column.header, shown(cells[t]), shown(cell)))
 		}
 		if v.how != nil || v.guarded {
 			cell = FromSheet(cell)

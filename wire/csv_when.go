@@ -22,7 +22,7 @@ func csvDays(row *csvRow, cell string) *FieldError {
 	}
 	set, ok := parseDays(cell)
 	if !ok {
-		return says(cell, "names no days of the week: write them like Tuesday, Mon-Fri, weekends or not Saturday")
+		return says(cell, "is not a list of weekdays: use values like Tuesday, Mon-Fri, weekends or not Saturday")
 	}
 	row.out.ValidityDayOfWeek = nil
 	for day := range daysInWeek {
@@ -126,7 +126,7 @@ func csvHours(row *csvRow, cell string) *FieldError {
 
 const (
 	minutesInDay = 24 * 60
-	noHours      = "names no hours of one day: write them like 15:00-17:30, and past midnight like 22:00-24:00, 00:00-02:00"
+	noHours      = "is not a time range within one day: use 15:00-17:30 or, across midnight, 22:00-24:00, 00:00-02:00"
 )
 
 // minuteOf counts from midnight; -1 for a time that no clock shows.

@@ -105,5 +105,5 @@ func (u *understanding) askOrder(s *datesSeen) string {
 		}
 	}
 	u.doubts = append(u.doubts, doubt)
-	return fmt.Sprintf("%s, and the other rows do not tell which number is the month. Say it with %s", at, strings.Join(ways, " or "))
+	return fmt.Sprintf("%s, and the date format is ambiguous. Use %s", at, strings.Join(ways, " or "))
 }

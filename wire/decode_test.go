@@ -16,7 +16,7 @@ func TestDecodeRefusals(t *testing.T) {
 		refused(t, into[CampaignCreate], body, field, key, about)
 	}
 	const payload = KeyInvalidPayload
-	refused(t, into[OrderChange], `{"items":[{"product_id":"tee"}]}`, "items", payload, "belongs into order")
+	refused(t, into[OrderChange], `{"items":[{"product_id":"tee"}]}`, "items", payload, "must be inside order")
 	if err := into[OrderChange]([]byte(`{"id":"17","note":"x","order":{"amount":5}}`)); err != nil {
 		t.Error(err)
 	}

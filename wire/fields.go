@@ -153,7 +153,7 @@ func (r *reader) enum(dst *string, values []string, later ...string) *FieldError
 		}
 	}
 	if slices.Contains(later, got) {
-		return notSupported("", "asks for %s, which this version does not carry out", got)
+		return notSupported("", "requests %s, which this version does not support", got)
 	}
 	return unknownValue(got, values)
 }

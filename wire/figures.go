@@ -67,9 +67,8 @@ func (v *VoucherCSV) unclear() string {
 	if names == nil {
 		return ""
 	}
-	return fmt.Sprintf("the numbers, dates or yes and no under %s may be money, a limit, an end or a state, and the name is "+
-		"not known. Use one that is, such as gift_balance, redemption_quantity, redeemed_quantity, expiration_date or active, or keep the column as metadata by the name "+
-		"%s%s", listed(names), metadataPrefix, shown(names[0]))
+	return fmt.Sprintf("the unrecognized column %s may contain amounts, limits, expiration dates or statuses. Rename it to a supported name, "+
+		"such as gift_balance, redemption_quantity, redeemed_quantity, expiration_date or active, or keep it as metadata with the name %s%s", listed(names), metadataPrefix, shown(names[0]))
 }
 
 // hasUnit reports a name that says that money stands below it.

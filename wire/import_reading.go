@@ -252,7 +252,7 @@ type ImportMoney struct {
 // Kind says in words what is counted. Discounts in per cent are not.
 func (m *ImportMoney) Kind() string {
 	if m.Of == "discounts" {
-		return "discounts in money"
+		return "amount discounts"
 	}
 	return "gift cards"
 }

@@ -67,7 +67,7 @@ func TestEveryKeyHasARowAndAPage(t *testing.T) {
 // unanswered are keys that nothing answers yet, beside those of FamilyReserved. What
 // begins to answer one takes it out here and mends its page.
 var unanswered = []string{
-	KeyInvalidOrder, KeyDuplicateResourceKey, KeyInvalidRedemptionParent, KeyMissingOrderItems,
+	KeyDuplicateResourceKey, KeyInvalidRedemptionParent, KeyMissingOrderItems,
 }
 
 // checkPage holds a page against its row: title, status, family and outcome.
@@ -79,7 +79,7 @@ func checkPage(t *testing.T, info KeyInfo) {
 		return
 	}
 	first, _, _ := strings.Cut(strings.TrimPrefix(string(text), "# "+info.Key+"\n\n"), "\n")
-	if never := info.Family == FamilyReserved || slices.Contains(unanswered, info.Key); never != strings.HasPrefix(first, "This version never answers this key: ") {
+	if never := info.Family == FamilyReserved || slices.Contains(unanswered, info.Key); never != strings.HasPrefix(first, "This version never returns this key: ") {
 		t.Errorf("the page of %s begins with %q, though it is never answered: %v", info.Key, first, never)
 	}
 	for _, want := range []string{

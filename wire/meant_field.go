@@ -23,18 +23,18 @@ func meantField(of, column string, value []byte) string {
 	case "schedule":
 		return "validity_timeframe, validity_day_of_week or validity_hours?"
 	case "campaign_terms":
-		return "to make a campaign? That is POST /v1/campaigns."
+		return "to create a campaign? Use POST /v1/campaigns."
 	case "single_use", "once_per_customer":
 		said = "1"
 	case "blocked":
 		said = "false"
 	}
 	if termsInVoucher(of) && column == "code" {
-		return "a code of the campaign? POST /v1/campaigns/{id}/vouchers/{code} makes one."
+		return "to add a code to the campaign? Use POST /v1/campaigns/{id}/vouchers/{code}."
 	}
 	path := strings.Split(fieldOf(column), ".")
 	if of == "VoucherUpdate" && path[0] == "gift" {
-		return "to change what is on a card? That is POST /v1/vouchers/{code}/balance."
+		return "to adjust a card's balance? Use POST /v1/vouchers/{code}/balance."
 	}
 	if termsInVoucher(of) && path[0] == "holder" {
 		return "holder of a code? A campaign has none."

@@ -34,7 +34,8 @@ func TestWhoeverObeysIsUnderstood(t *testing.T) {
 			}
 			examples++
 			var bad *FieldError
-			if again := decode([]byte(shown)); errors.As(again, &bad) && bad.Key == KeyNotSupported || again != nil && strings.Contains(again.Error(), "not known") {
+			if again := decode([]byte(shown)); errors.As(again, &bad) && bad.Key == KeyNotSupported || again != nil && (strings.Contains(again.Error(), "not known") ||
+				strings.Contains(again.Error(), "unknown field") || strings.Contains(again.Error(), "not recognized")) {
 				t.Errorf("%s in a %s: %s\nand then: %v", field, name, text, again)
 			}
 		}

@@ -12,7 +12,7 @@ func unknownValue(got string, values []string) *FieldError {
 	if near := Nearest(got, values); near != "" {
 		return fieldErr(KeyInvalidPayload, "", "has the unknown value %q; did you mean %q?", shown, near)
 	}
-	return fieldErr(KeyInvalidPayload, "", "has the unknown value %q; known are %s", shown, strings.Join(values, ", "))
+	return fieldErr(KeyInvalidPayload, "", "has the unknown value %q; valid values: %s", shown, strings.Join(values, ", "))
 }
 
 // Nearest returns the value that got was probably meant to be: the one with the

@@ -82,9 +82,9 @@ func (r *reader) unbuilt(of, field string) *FieldError {
 		return nil
 	}
 	if place := rightPlace(of, field); place != "" {
-		return notSupported("", "is not carried out here and cannot be ignored; %s", place)
+		return notSupported("", "is not supported here and cannot be ignored; %s", place)
 	}
-	return notSupported("", "is not carried out by this version and cannot be ignored")
+	return notSupported("", "is not supported by this version and cannot be ignored")
 }
 
 // rightPlace says where a field belongs that other objects than one of this type have.
@@ -92,25 +92,25 @@ func rightPlace(of, field string) string {
 	inVoucher := termsInVoucher(of)
 	switch field {
 	case "validation_rules":
-		return "a campaign or a single code names a rule"
+		return "assign the rule to a campaign or a single code"
 	case "limits":
-		return "limits are a campaign's, and those of a code stand in redemption"
+		return "set limits on the campaign, or in redemption for a single code"
 	case "quantity", "per_customer":
 		if inVoucher {
-			return fmt.Sprintf(`it belongs into voucher: {"voucher": {"redemption": {%q: …}}}`, field)
+			return fmt.Sprintf(`move it into voucher: {"voucher": {"redemption": {%q: …}}}`, field)
 		}
-		return "it belongs into redemption"
+		return "move it into redemption"
 	case "redemption", "discount", "gift":
 		if inVoucher {
-			return fmt.Sprintf(`what the codes of a campaign give stands in its voucher: {"voucher": {%q: …}}`, field)
+			return fmt.Sprintf(`set the value of a campaign's codes in voucher: {"voucher": {%q: …}}`, field)
 		}
-		return "what the codes of a campaign give stands in its voucher"
+		return "set the value of a campaign's codes in voucher"
 	case "holder_only":
-		return "it belongs into voucher"
+		return "move it into voucher"
 	case "holder_id":
-		return "a holder is a code's"
+		return "set the holder on a single code"
 	case "start_date", "expiration_date":
-		return "it belongs to the campaign or to a code"
+		return "set it on the campaign or on a code"
 	}
 	return ""
 }

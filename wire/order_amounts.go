@@ -62,7 +62,7 @@ func (r *reader) numeral() (lit []byte, text bool, _ *FieldError) {
 	case jx.String:
 		text = true
 		if lit, err = r.d.StrBytes(); err == nil && !isNumeral(lit) {
-			return nil, true, fieldErr(KeyInvalidPayload, "", "must be a number, not the text %q", shown(string(lit)))
+			return nil, true, fieldErr(KeyInvalidPayload, "", "must be a number, not the string %q", shown(string(lit)))
 		}
 	default:
 		return nil, false, r.wrongType("a number", got)
@@ -79,7 +79,7 @@ func isNumeral(text []byte) bool {
 	return err != coupon.ErrNumberSyntax
 }
 
-var errTooLargeForText = errors.New("is too large for a number that is text or has a fraction")
+var errTooLargeForText = errors.New("is too large for a number sent as a string or with a fraction")
 
 // fine reads a number in parts of ten thousand, rounded.
 func fine(lit []byte) (int64, error) {

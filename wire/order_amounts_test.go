@@ -60,7 +60,7 @@ func TestAmountsThatSayNothing(t *testing.T) {
 		}
 	}
 	for _, text := range []string{"", "abc", "undefined", "12 ", "1,000.00", "NaN", "0x10", "1_0"} {
-		bad(`{"amount":"`+text+`"}`, "order.amount", "must be a number, not the text")
+		bad(`{"amount":"`+text+`"}`, "order.amount", "must be a number, not the string")
 	}
 	bad(`{"amount":12.34}`, "order.amount", "must be an integer")
 	bad(`{"amount":"12.34"}`, "order.amount", "must be an integer")

@@ -78,8 +78,8 @@ func TestCreditsBesideTheOneVoucherAreItsOwn(t *testing.T) {
 		t.Errorf("%v, %+v", err, r.Redeemables)
 	}
 	const two = `"redeemables":[{"object":"voucher","id":"A"},{"object":"voucher","id":"B"`
-	refused(t, r.Decode, `{"gift":{"credits":500},`+two+`}]}`, "gift", KeyInvalidPayload, "which voucher")
-	refused(t, r.Decode, `{"reward":{"points":5},`+two+`}]}`, "reward", KeyInvalidPayload, "which voucher")
+	refused(t, r.Decode, `{"gift":{"credits":500},`+two+`}]}`, "gift", KeyInvalidPayload, "is ambiguous here")
+	refused(t, r.Decode, `{"reward":{"points":5},`+two+`}]}`, "reward", KeyInvalidPayload, "is ambiguous here")
 	if err := r.Decode([]byte(`{"gift":{"credits":500},` + two + `,"gift":{"credits":300}}]}`)); err != nil || r.Redeemables[0].Gift.Credits.Set || r.Redeemables[1].Gift.Credits.Value != 300 {
 		t.Errorf("%v, %+v", err, r.Redeemables)
 	}
@@ -138,7 +138,7 @@ func TestWhatNarrowsAnExportIsNotIgnored(t *testing.T) {
 	refused(t, create, `{"exported_object":"voucher","filters":{"code":{"conditions":{"$is":["A"]}}}}`, "filters", KeyInvalidPayload, `did you mean "parameters.filters"?`)
 	refused(t, create, `{"exported_object":"voucher","fields":["code"]}`, "fields", KeyInvalidPayload, `did you mean "parameters.fields"?`)
 	refused(t, create, `{"exported_object":"voucher","parameters":{"campaign":"Spring"}}`, "parameters.campaign", KeyInvalidPayload, `did you mean "campaign_id"?`)
-	refused(t, create, `{"exported_object":"order","parameters":{"status":"PAID"}}`, "parameters.status", KeyInvalidPayload, "known are order, fields, filters, campaign_id")
+	refused(t, create, `{"exported_object":"order","parameters":{"status":"PAID"}}`, "parameters.status", KeyInvalidPayload, "valid values: order, fields, filters, campaign_id")
 	if err := create([]byte(`{"exported_object":"voucher","parameters":{"order":"code"},"id":"exp_1","object":"export","status":"DONE","result":{"url":"x"},"channel":"API","user_id":null}`)); err != nil {
 		t.Error(err)
 	}

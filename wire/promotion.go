@@ -174,7 +174,7 @@ type TierValidation struct {
 func (v *PromotionTier) append(w *writer) {
 	text, err := marshalPlain(v)
 	if err != nil {
-		panic("a promotion tier has no JSON: " + err.Error())
+		panic("encode promotion tier: " + err.Error())
 	}
 	w.buf = append(w.buf, text...)
 }

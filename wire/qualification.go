@@ -78,7 +78,7 @@ func (q *QualificationRequest) Decode(body []byte) error {
 func (q *QualificationRequest) AppendJSON(dst []byte) []byte {
 	terms, err := marshalPlain(&qualificationTerms{q.Scenario, q.Options})
 	if err != nil {
-		panic("the terms of a qualification have no JSON: " + err.Error())
+		panic("encode qualification terms: " + err.Error())
 	}
 	cart := q.Cart
 	cart.Redeemables, cart.Options = nil, Options{}

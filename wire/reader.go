@@ -37,7 +37,7 @@ func (r *reader) start(body []byte) *FieldError {
 		return fieldErr(KeyInvalidPayload, "", "the body is nested deeper than %d levels", DepthMax)
 	}
 	if bytes.Contains(body, unicodeEscape) && loneSurrogate(body) {
-		return fieldErr(KeyInvalidPayload, "", "the body has half of a surrogate pair in a string")
+		return fieldErr(KeyInvalidPayload, "", "the body has an unpaired surrogate in a string")
 	}
 	return nil
 }

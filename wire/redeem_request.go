@@ -77,7 +77,7 @@ func (r *RedeemRequest) Decode(body []byte) error {
 		return err
 	}
 	if len(r.Redeemables) == 0 {
-		return fieldErr(KeyInvalidPayload, "redeemables", "must name a voucher")
+		return fieldErr(KeyInvalidPayload, "redeemables", "must specify a voucher")
 	}
 	if err := r.placeUse(); err != nil {
 		return err
@@ -98,7 +98,7 @@ func (r *RedeemRequest) placePIN() *FieldError {
 		if r.PIN == "" {
 			field = "scanned"
 		}
-		return fieldErr(KeyInvalidPayload, field, "does not say which voucher it is for: it belongs into one of the redeemables")
+		return fieldErr(KeyInvalidPayload, field, "is ambiguous here: move it into one of the redeemables")
 	}
 	one := &r.Redeemables[0]
 	one.PIN, one.Scanned = cmp.Or(one.PIN, r.PIN), one.Scanned || r.Scanned
@@ -121,9 +121,9 @@ func (r *RedeemRequest) placeUse() *FieldError {
 	switch {
 	case one.Gift.Credits.Set || one.Reward != (RewardUse{}):
 	case len(r.Redeemables) > 1 && r.Gift.Credits.Set:
-		return fieldErr(KeyInvalidPayload, "gift", "does not say which voucher it is for: it belongs into one of the redeemables")
+		return fieldErr(KeyInvalidPayload, "gift", "is ambiguous here: move it into one of the redeemables")
 	case len(r.Redeemables) > 1:
-		return fieldErr(KeyInvalidPayload, "reward", "does not say which voucher it is for: it belongs into one of the redeemables")
+		return fieldErr(KeyInvalidPayload, "reward", "is ambiguous here: move it into one of the redeemables")
 	default:
 		one.Gift, one.Reward = r.Gift, r.Reward
 	}
@@ -142,10 +142,10 @@ func (r *RedeemRequest) DecodeForA(object, id string, body []byte) error {
 		return err
 	}
 	if len(r.Redeemables) > 0 {
-		return fieldErr(KeyInvalidPayload, "redeemables", "must be absent: the path names what is redeemed")
+		return fieldErr(KeyInvalidPayload, "redeemables", "must be omitted: the path specifies what to redeem")
 	}
 	if r.Sold {
-		return fieldErr(KeyNotSupported, "sold", "is for POST /v1/redemptions")
+		return fieldErr(KeyNotSupported, "sold", "is only supported by POST /v1/redemptions")
 	}
 	r.Redeemables = append(r.Redeemables, Redeemable{Object: object, ID: id, Gift: r.Gift, Reward: r.Reward, PIN: r.PIN, Scanned: r.Scanned})
 	r.Gift, r.Reward, r.PIN, r.Scanned = GiftUse{}, RewardUse{}, "", false

@@ -39,8 +39,8 @@ func TestRedeemRequestRefusals(t *testing.T) {
 		refused(t, new(RedeemRequest).Decode, body, field, key, about)
 	}
 	const payload = KeyInvalidPayload
-	bad(``, "redeemables", payload, "must name a voucher")
-	bad(`{}`, "redeemables", payload, "must name a voucher")
+	bad(``, "redeemables", payload, "must specify a voucher")
+	bad(`{}`, "redeemables", payload, "must specify a voucher")
 	bad(`[]`, "", payload, "must be an object, not an array")
 	bad(`null`, "", payload, "not null")
 	bad(`{`, "", payload, "line 1, column 1")
@@ -67,7 +67,7 @@ func TestRedeemRequestRefusals(t *testing.T) {
 	bad(`{"redeemables":[{"object":"voucher","id":"A","gift":{"credits":-1}}]}`,
 		"redeemables[0].gift.credits", KeyInvalidAmount, "negative")
 	bad(`{"redeemables":[{"object":"voucher","id":"A","id":"B"}]}`, "redeemables[0].id", payload, "occurs twice")
-	bad(`{"order":{"amount":"ten"}}`, "order.amount", payload, `must be a number, not the text "ten"`)
+	bad(`{"order":{"amount":"ten"}}`, "order.amount", payload, `must be a number, not the string "ten"`)
 	bad(`{"order":{"amount":true}}`, "order.amount", payload, "must be a number, not a bool")
 	bad(`{"order":{"amount":10.5}}`, "order.amount", payload, "must be an integer")
 	bad(`{"order":{"amount":9007199254740992}}`, "order.amount", payload, "must be between")
@@ -91,7 +91,7 @@ func TestRedeemRequestRefusals(t *testing.T) {
 	bad(`{"session":{"type":"LOCKED"}}`, "session.type", payload, `did you mean "LOCK"?`)
 	bad(`{"session":{"ttl":1.5,"ttl_unit":"HOURS"}}`, "session.ttl", payload, "integer")
 	bad(`{"session":{"ttl":-1,"ttl_unit":"HOURS"}}`, "session.ttl", KeyInvalidAmount, "negative")
-	bad(`{"session":{"key":"k","ttl":15}}`, "session.ttl_unit", payload, "15 of what?")
+	bad(`{"session":{"key":"k","ttl":15}}`, "session.ttl_unit", payload, "the unit of 15")
 	bad(`{"identifiers":["a"]}`, "identifiers", payload, "must be an object, not an array")
 	bad(`{"identifiers":{"device":7}}`, "identifiers.device", payload, "must be a string, not a number")
 	bad(`{"identifiers":{"device":null,"device":"a"}}`, "identifiers.device", payload, "occurs twice")
@@ -153,7 +153,7 @@ func TestDecodeForThePathsThatNameTheirCode(t *testing.T) {
 		t.Errorf("an empty body: %v, %+v", err, r.Redeemables)
 	}
 	refused(t, func(b []byte) error { return r.DecodeFor("C", b) }, `{`+one+`}`,
-		"redeemables", KeyInvalidPayload, "the path names what is redeemed")
+		"redeemables", KeyInvalidPayload, "the path specifies what to redeem")
 }
 
 // Without this one item that cannot be read would fail a thousand others.

@@ -68,7 +68,7 @@ func (s *Session) decode(r *reader) *FieldError {
 		}
 	}
 	if f.err == nil && s.TTL.Value > 0 && s.TTLUnit == "" {
-		return fieldErr(KeyInvalidPayload, "ttl_unit", "is missing: %d of what?", s.TTL.Value)
+		return fieldErr(KeyInvalidPayload, "ttl_unit", "is missing: specify the unit of %d", s.TTL.Value)
 	}
 	return f.err
 }

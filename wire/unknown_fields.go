@@ -128,7 +128,7 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 		"PromotionTierCreate", "PromotionTierUpdate", "EarningRuleCreate", "EarningRuleUpdate":
 		return func(name string, value []byte) *FieldError {
 			if name == "discount" && strings.HasPrefix(typeName, "PromotionTier") {
-				return fieldErr(KeyInvalidPayload, "", `belongs into action: {"action": {"discount": …}}`)
+				return fieldErr(KeyInvalidPayload, "", `must be inside action: {"action": {"discount": …}}`)
 			}
 			if slices.Contains(documented, name) || typeName == "PromotionTierUpdate" && slices.Contains(tierShown, name) {
 				return nil
@@ -141,13 +141,13 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 			if slices.Contains(beside, name) || asksNothing(value) {
 				return nil
 			}
-			return notSupported("", "is no setting here, and cannot be ignored: known are %s", strings.Join(known, ", "))
+			return notSupported("", "is not a setting and cannot be ignored; valid fields: %s", strings.Join(known, ", "))
 		}
 	}
 	if typeName == "OrderChange" {
 		return func(name string, value []byte) *FieldError {
 			if slices.Contains(orderFields, name) && !hasWord(" id sourceid ", foldName(name)) && !asksNothing(value) {
-				return fieldErr(KeyInvalidPayload, "", `belongs into order: {"order": {%q: …}}`, name)
+				return fieldErr(KeyInvalidPayload, "", `must be inside order: {"order": {%q: …}}`, name)
 			}
 			return nil
 		}
@@ -157,7 +157,7 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 			if typeName == "ExportCreate" && slices.Contains(exportShown, name) || asksNothing(value) {
 				return nil
 			}
-			return fieldErr(KeyInvalidPayload, "", "is not known, and may say that less is wanted: known are %s", strings.Join(known, ", "))
+			return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to reduce the amount; valid fields: %s", strings.Join(known, ", "))
 		}
 	}
 	beside, closed := shownBeside[typeName]
@@ -170,7 +170,7 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 		if column == "kept" || (column == "spent" || strings.HasPrefix(column, "redeemed_")) && string(value) == "0" || slices.Contains(beside, name) || asksNothing(value) && string(value) != "0" {
 			return nil
 		}
-		return fieldErr(KeyInvalidPayload, "", "is not known, and may say that the code is worth less: known are %s", strings.Join(known, ", "))
+		return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to reduce the code's value; valid fields: %s", strings.Join(known, ", "))
 	}
 }
 
@@ -195,21 +195,21 @@ func restriction(of, name string, value []byte) *FieldError {
 		if isName(vocabulary.DiscountNames, foldName(name)) {
 			return takesOff(of, name, string(value))
 		}
-		return notSupported("", "says %q, which may limit, end or spend the code, and is not understood; what is for you alone belongs into metadata", shown(cell))
+		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the field is not recognized; move custom data to metadata", shown(cell))
 	case "began":
 		return csvUnknown(false)(nil, cell)
 	case "spent", "redeemed_quantity", "redeemed_amount", "redeemed_points", "redeemed_by", "used_at":
 		if saysNothing(cell, true) || hasWord(" lastused lastusedat lastredeemedat ", foldName(name)) {
 			return nil
 		}
-		return notSupported("", "says that the code was used (%s), which cannot be ignored: say it in redemption.redeemed_quantity, or what is left of a card in gift.balance", shown(cell))
+		return notSupported("", "indicates that the code was used (%s), which cannot be ignored: set redemption.redeemed_quantity, or gift.balance for a card", shown(cell))
 	case "status", "refused":
 		if cell == "" || cell == "null" {
 			return nil
 		}
 		bad := setterOf(m.name)(nil, cell)
 		if bad != nil && m.name == "status" {
-			return notSupported("", `is not a field here; did you mean active? Write {"active": false} if nobody can redeem the code`)
+			return notSupported("", `is not a field here; did you mean active? Send {"active": false} to disable the code`)
 		}
 		return bad
 	case "active": // what is said to be on is on
@@ -222,10 +222,10 @@ func restriction(of, name string, value []byte) *FieldError {
 			return nil
 		}
 		if condition {
-			return notSupported("", "is a condition, which belongs into a validation rule: name its id in validation_rules")
+			return notSupported("", "is a condition: create a validation rule for it and add its ID to validation_rules")
 		}
 	}
-	return notSupported("", "is not a field here; did you mean %s Nothing is ignored that may limit or end a code", meantField(of, m.name, value))
+	return notSupported("", "is not a field here; did you mean %s Correct or remove it: unknown fields that look like restrictions are rejected", meantField(of, m.name, value))
 }
 
 // shortValue is the length up to which a value is repeated in an example.
@@ -244,7 +244,7 @@ func takesOff(of, name, value string) *FieldError {
 	if termsInVoucher(of) {
 		example = `{"voucher": ` + example + `}`
 	}
-	return notSupported("", `says what the code takes off, which belongs into discount: %s`, example)
+	return notSupported("", `must be inside discount: %s`, example)
 }
 
 // assignedRules refuses a code that was bound by rules.
@@ -254,8 +254,8 @@ func assignedRules(value []byte) (bad *FieldError) {
 	}
 	eachField(value, func(name string, v []byte) bool {
 		if (name == "data" || name == "total") && !asksNothing(v) {
-			bad = notSupported("", "names a validation rule, which cannot be ignored: make the same rule here, name its id in validation_rules, and leave this field out. "+
-				"The codes.csv of a campaign has simple conditions in columns, which need no rule")
+			bad = notSupported("", "refers to a validation rule, which cannot be ignored: create the rule on this server, add its ID to "+
+				"validation_rules, and remove this field. A campaign's codes.csv has simple conditions as columns, which need no rule")
 		}
 		return bad == nil
 	})
@@ -272,5 +272,5 @@ func figure(name string, value []byte) *FieldError {
 	if m := meaningOf(ofCode, name); m.name != "" || m.id || strings.ContainsAny(cell, digits) && !mayWeigh(name) {
 		return nil
 	}
-	return notSupported("", "says %q, which may be money, a limit, an end or a state, and is not known: put it into metadata to keep it", shown(cell))
+	return notSupported("", "is %q, which may be an amount, limit, expiration date or status, but the field is not recognized: move it to metadata to keep it", shown(cell))
 }

@@ -38,9 +38,9 @@ func TestRestrictionsUnderOtherNamesAreRefused(t *testing.T) {
 		}
 	}
 	refused(t, into[VoucherCreate], `{"expires_at":"2030-01-01"}`, "expires_at", KeyNotSupported, "did you mean expiration_date?")
-	refused(t, into[CampaignUpdate], `{"code":"A"}`, "code", KeyNotSupported, "did you mean a code of the campaign? POST /v1/campaigns/{id}/vouchers/{code} makes one")
+	refused(t, into[CampaignUpdate], `{"code":"A"}`, "code", KeyNotSupported, "did you mean to add a code to the campaign? Use POST /v1/campaigns/{id}/vouchers/{code}")
 	refused(t, into[VoucherCreate], `{"usage_limit":1}`, "usage_limit", KeyNotSupported, "did you mean redemption.quantity?")
-	refused(t, into[VoucherCreate], `{"minimum_amount":5000}`, "minimum_amount", KeyNotSupported, "belongs into a validation rule")
+	refused(t, into[VoucherCreate], `{"minimum_amount":5000}`, "minimum_amount", KeyNotSupported, "create a validation rule")
 }
 
 // Without this a voucher or a campaign that was read cannot be sent back, or made again.
@@ -83,9 +83,9 @@ func TestOffersSayNothingInVain(t *testing.T) {
 	f(tier, action+`,"usage_limit":5}`, "usage_limit")
 	f(tier, action+`,"expires_at":"2027-01-01"}`, "expires_at")
 	f(tier, action+`,"colour":"red","metadata":{"expires_at":"x"}}`, "")
-	f(tier, `{"name":"T","discount":{"type":"PERCENT","percent_off":5}}`, "discount belongs into action")
+	f(tier, `{"name":"T","discount":{"type":"PERCENT","percent_off":5}}`, "discount must be inside action")
 	change := func(b []byte) error { return Decode(b, new(PromotionTierUpdate)) }
-	f(change, `{"discount":{"type":"PERCENT","percent_off":5}}`, "discount belongs into action")
+	f(change, `{"discount":{"type":"PERCENT","percent_off":5}}`, "discount must be inside action")
 	f(change, `{"expires_at":"2027-01-01"}`, "expires_at")
 	f(change, `{"summary":{},"campaign":{"expiration_date":"2027-01-01"},"campaign_id":"camp_1","object":"promotion_tier"}`, "")
 	f(rule, `{"loyalty":{"type":"FIXED","points":5},"validation_rules":["val_1"]}`, "validation_rules")
@@ -112,10 +112,10 @@ func TestUnknownSettingsOfAProjectAreRefused(t *testing.T) {
 		t.Helper()
 		refused(t, into[ProjectUpdate], body, at, KeyNotSupported, want)
 	}
-	f(`{"stacking_rules":{"total_discount_percent_limit":50}}`, "stacking_rules.total_discount_percent_limit", "known are redeemables_limit, ")
-	f(`{"stacking_rules":{"applicable_redeemables_category_limits":{"a":1}}}`, "stacking_rules.applicable_redeemables_category_limits", "is no setting here")
-	f(`{"round_to":5}`, "round_to", "known are email_identity, ")
-	f(`{"public_keys":{"captcha":true}}`, "public_keys.captcha", "is no setting here")
+	f(`{"stacking_rules":{"total_discount_percent_limit":50}}`, "stacking_rules.total_discount_percent_limit", "valid values: redeemables_limit, ")
+	f(`{"stacking_rules":{"applicable_redeemables_category_limits":{"a":1}}}`, "stacking_rules.applicable_redeemables_category_limits", "is not a setting")
+	f(`{"round_to":5}`, "round_to", "valid values: email_identity, ")
+	f(`{"public_keys":{"captcha":true}}`, "public_keys.captcha", "is not a setting")
 	shown, err := json.Marshal(&Project{ID: "proj_1", Name: "Shop", Currency: "EUR", EmailIdentity: "address", IdempotencySource: "order", TimeZone: "UTC",
 		StackingRules: DefaultStackingRules(), CreatedAt: 1, UpdatedAt: 2, Object: "project"})
 	if err != nil {

@@ -89,19 +89,19 @@ func SkippedFor(id, key string) RedeemableResult {
 	message := "The redeemable was skipped."
 	switch key {
 	case SkipLimit:
-		message = "No more redeemables are applied to one order."
+		message = "The limit of redeemables per order is reached."
 	case SkipCategoryLimit:
-		message = "No more redeemables of this category are applied to one order."
+		message = "The limit of redeemables per order for this category is reached."
 	case SkipExclusiveLimit:
-		message = "No more redeemables of exclusive categories are applied to one order."
+		message = "The limit of exclusive redeemables per order is reached."
 	case SkipExclusiveCategoryLimit:
-		message = "No more redeemables of this exclusive category are applied to one order."
+		message = "The limit of redeemables per order for this exclusive category is reached."
 	case SkipExclusion:
-		message = "A redeemable of an exclusive category is applied, and this one does not go with it."
+		message = "The redeemable cannot be combined with an exclusive one that is already applied."
 	case SkipNoEffect:
-		message = "The redeemable takes nothing off the order, and is not used up."
+		message = "The redeemable does not reduce the order total and was not used."
 	case SkipAfterRefusal:
-		message = "A redeemable before this one is refused, and all or none are applied."
+		message = "An earlier redeemable was declined, and the stacking rules require all to be valid."
 	}
 	return RedeemableResult{Status: Skipped, ID: id, Object: ObjectVoucher,
 		Result: ResultDetails{Details: &ResultReason{Key: key, Message: message}}}

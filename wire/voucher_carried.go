@@ -103,7 +103,7 @@ func ParseUsers(cell string) (Users, *FieldError) {
 		}
 		switch {
 		case len(name) > IDBytesMax:
-			return nil, fieldErr(KeyInvalidPayload, "", "has a name above %d bytes", IDBytesMax)
+			return nil, fieldErr(KeyInvalidPayload, "", "has a name longer than %d bytes", IDBytesMax)
 		case strings.Contains(name, "@"):
 			u.Email = name
 		case name[0] == '+' && strings.Trim(name, "+0123456789 -()") == "":

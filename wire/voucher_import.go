@@ -72,8 +72,8 @@ func personBeside(name string, value []byte) *FieldError {
 	if value[0] != '"' || !namesPerson(name) || isPlaceholder(cell) || !isPerson(name, cell) {
 		return nil
 	}
-	return notSupported("", "says %q, who may be the only one that can use the code, or the one who has used it: say it in %s for the first, "+
-		"in redemption.redeemed_by for the second, or in metadata for a note", shown(cell), strings.Replace(holderField(name, cell), "_", ".", 1))
+	return notSupported("", "is %q, which may be the code's owner or a past user: use %s "+
+		"for an owner, redemption.redeemed_by for a past user, or metadata for a note", shown(cell), strings.Replace(holderField(name, cell), "_", ".", 1))
 }
 
 // unknownRestriction looks at the fields of an item that are not known. persons says that nobody is known yet who can
@@ -111,8 +111,7 @@ func CheckUnits(body []byte) (bad *FieldError) {
 		eachField(item, func(part string, object []byte) bool {
 			eachField(object, func(name string, value []byte) bool {
 				if _, cents, _ := strings.Cut(string(value), "."); value[0] != '"' && cents != "" && cents != "0" && slices.Contains(money[part], name) {
-					bad = under(indexed(index), under(part, fieldErr(KeyInvalidPayload, name, "is %s: money is in whole numbers of the smallest unit, "+
-						"1250 for 12.50. Write the whole file so", shown(string(value)))))
+					bad = under(indexed(index), under(part, fieldErr(KeyInvalidPayload, name, "is %s: amounts must be whole numbers in minor units, 1250 for 12.50. Convert the whole file", shown(string(value)))))
 				}
 				return bad == nil
 			})

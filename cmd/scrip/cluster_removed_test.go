@@ -91,7 +91,7 @@ func TestANodeThatWasRemovedSaysSoAtOnce(t *testing.T) {
 	if r := call(t, append([]string{"cluster", "remove", "n3"}, own...)...); r.code != codeDone {
 		t.Error(r)
 	}
-	if r := call(t, append([]string{"cluster", "drain", "n2"}, own...)...); r.code != codeUnavailable || !strings.Contains(r.err, "ask another one") {
+	if r := call(t, append([]string{"cluster", "drain", "n2"}, own...)...); r.code != codeUnavailable || !strings.Contains(r.err, "use another node") {
 		t.Error(r)
 	}
 	c.stop()

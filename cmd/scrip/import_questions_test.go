@@ -25,7 +25,7 @@ func asksOfSold(t *testing.T) *fake {
 	open := []wire.ImportQuestion{q}
 	return newFake(t, map[string]reply{
 		"POST /v1/vouchers/importCSV?dry=true":               as(200, &wire.ImportReport{Questions: open}),
-		"POST /v1/vouchers/importCSV?answers=0042b&dry=true": as(200, &wire.ImportReport{Answered: []wire.ImportQuestion{answered}, Notes: []string{"codes that have ended already: 1"}}),
+		"POST /v1/vouchers/importCSV?answers=0042b&dry=true": as(200, &wire.ImportReport{Answered: []wire.ImportQuestion{answered}, Notes: []string{"codes that have already expired: 1"}}),
 		"POST /v1/vouchers/importCSV?answers=0042b":          as(202, &wire.Accepted{AsyncActionID: "aa_1"}),
 		"POST /v1/vouchers/importCSV":                        as(202, &wire.Accepted{AsyncActionID: "aa_1", Questions: &open}),
 		"GET /v1/async-actions/aa_1":                         done(`{"id":"aa_1","status":"DONE","result":{"done_count":2}}`),
@@ -148,7 +148,7 @@ func TestAPastedCommandShowsWhatItWouldImport(t *testing.T) {
 	const path = "POST /v1/vouchers/importCSV?"
 	server := newFake(t, map[string]reply{
 		path + "answers=0042b&dry=true":           {200, `{"answered":[{"id":"0042","answer":"0042b"}],"refused":["To import the codes without it, say --drop 'Plan'"]}`},
-		path + "answers=0042b&drop=Plan&dry=true": {200, `{"rows_count":2,"notes":["codes that have ended already: 1"],"answered":[{"id":"0042","answer":"0042b"}]}`},
+		path + "answers=0042b&drop=Plan&dry=true": {200, `{"rows_count":2,"notes":["codes that have already expired: 1"],"answered":[{"id":"0042","answer":"0042b"}]}`},
 		path + "answers=0042b&drop=Plan":          {202, `{"async_action_id":"aa_1"}`},
 		"GET /v1/async-actions/aa_1":              done(`{"id":"aa_1","status":"DONE","result":{"done_count":1,"failed_count":1}}`),
 		"GET /v1/async-actions/aa_1/rejects.csv":  {200, "row,code,reason,details\n2,OLD,duplicate_found,\n"},
@@ -162,6 +162,6 @@ func TestAPastedCommandShowsWhatItWouldImport(t *testing.T) {
 			t.Errorf("%q: exit %d\n%s", typed, got, text)
 		}
 	}
-	f("no\n", 1, "ended already", "--drop", "Plan")
+	f("no\n", 1, "already expired", "--drop", "Plan")
 	f("b\nyes\n", 0, "already")
 }

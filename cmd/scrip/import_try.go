@@ -215,7 +215,7 @@ func (c *importCmd) printCommands(a *app, text string) {
 		return
 	}
 	intro := "To resolve this, run "
-	if strings.Contains(text, "call the column") {
+	if strings.Contains(text, "rename the column") {
 		intro = "To resolve the rest, rename the columns and run "
 	}
 	if len(ways) == 1 {

@@ -39,7 +39,7 @@ func TestCommandsThatSettleAFile(t *testing.T) {
 		`--amounts major --dates dmy --drop 'Only Ann'\''s' --drop 'a "b"'`, `--amounts minor --dates dmy --drop 'Only Ann'\''s' --drop 'a "b"'`,
 		`--amounts major --dates mdy --drop 'Only Ann'\''s' --drop 'a "b"'`, `--amounts minor --dates mdy --drop 'Only Ann'\''s' --drop 'a "b"'`)
 	says("say --drop 'Valid over $50'", []string{"--amounts", "major", "--drop", "a`b`"}, "--amounts major --drop 'a`b`' --drop 'Valid over $50'")
-	says("call the column gift_balance", nil)
+	says("rename the column to gift_balance", nil)
 
 	c := &importCmd{File: "a.csv", DryRun: true, Campaign: "Ten"}
 	if said := c.said(); said != " --dry-run --campaign Ten" {

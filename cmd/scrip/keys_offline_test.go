@@ -14,7 +14,7 @@ func TestAKeyIsMadeInAStoppedDirectory(t *testing.T) {
 	create := func(role string) result {
 		return call(t, "keys", "create", "--offline", "--role", role, "--data", dir)
 	}
-	if r := create("ADMIN"); r.code == codeDone || !strings.Contains(r.err, "is no data directory") {
+	if r := create("ADMIN"); r.code == codeDone || !strings.Contains(r.err, "is not a data directory") {
 		t.Errorf("where there is none: %v", r)
 	}
 	s := serveOn(t, dir, dir)

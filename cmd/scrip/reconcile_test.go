@@ -51,7 +51,7 @@ func TestRowsAreBroughtBackAsTheyHappened(t *testing.T) {
 	}
 	f("by the dates in created_at, the oldest first", "id,code,amount,refunded,created_at\nr_3,C,400,,2026-11-03T10:00:00Z\nr_2,C,100,,2026-11-02T10:00:00Z\nr_1,C,1000,500,2026-11-01T10:00:00Z\n", 4, 3, 2)
 	f("and 1 without a date last", "id,code,amount,date\nr_3,C,400,\nr_2,C,100,23/11/2026 10:00\nr_1,C,1000,05/11/2026 10:00\n", 4, 3, 2)
-	f("may be two days", "id,code,amount,refunded,date\nr_2,C,400,,05/11/2026\nr_1,C,1000,500,04/11/2026\n", 3, 2)
+	f("is an ambiguous date", "id,code,amount,refunded,date\nr_2,C,400,,05/11/2026\nr_1,C,1000,500,04/11/2026\n", 3, 2)
 	f("no dates", "type,order_id,code,amount\n,2,C,400\n,1,C,1000\nrefund,1,C,400\ntopup,t,C,-5\ntopup,u,C,5\n", 6, 3, 4, 2, 5)
 	// The card paid what it had, and got more after that.
 	f("oldest first", "type,order_id,code,amount,date\n,3,C,,2026-11-01T10:10:00Z\ntopup,2,C,100,2026-11-01T10:05:00Z\n,1,C,,2026-11-01T10:00:00Z\n", 4, 3, 2)
@@ -284,8 +284,8 @@ func TestAListThatLeavesSomethingOutIsToldSo(t *testing.T) {
 	}
 	now, refund := ","+changed+",o1,CHANGED,6000,6000,\n", ","+returned+",o2,RETURNED,4000,4000,\nrefund,"+returned+",o2,RETURNED,,500,\n"
 	reconcile(now, codeNotDone, "has the redemption "+first)
-	reconcile(refund, codeNotDone, "2000 were given back of it before")
-	reconcile("topup,,,RETURNED,,8,top-1\n", codeNotDone, "has it with 7")
+	reconcile(refund, codeNotDone, "2000 were already refunded")
+	reconcile("topup,,,RETURNED,,8,top-1\n", codeNotDone, "ledger records 7")
 	for range 2 {
 		reconcile(","+first+",o1,CHANGED,2000,2000,\nrefund,"+first+",o1,CHANGED,,,\n"+now+refund+"refund,"+returned+",o2,RETURNED,,2000,\ntopup,,,RETURNED,,7,top-1\n", codeDone, "")
 	}

@@ -88,7 +88,7 @@ func TestAskAndRelease(t *testing.T) {
 	f(ravi, codeDone, "for the flyer", "requests")
 	f(ravi, codeDone, wire.AsyncGenerate, "requests", "show", id)
 	f(ravi, codeDone, "Key owner", "requests", "show", id)
-	f(olga, codeNotAllowed, "Nobody releases what she has asked for", "requests", "release", id)
+	f(olga, codeNotAllowed, "You cannot approve your own request", "requests", "release", id)
 	f(olga, codeNotAllowed, "a key with the role ADMIN", "requests", "decline", id)
 	f(ravi, codeDone, "done", "requests", "release", id)
 }

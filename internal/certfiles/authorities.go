@@ -18,9 +18,9 @@ func OpenAuthorities(file string, log *slog.Logger) (*Authorities, error) {
 	a := &Authorities{watched[*x509.CertPool]{
 		names:   []string{file},
 		parse:   func() (*x509.CertPool, error) { return readAuthorities(file) },
-		changed: func(*x509.CertPool) { log.Info("authorities read again", "file", file) },
+		changed: func(*x509.CertPool) { log.Info("CA certificates reloaded", "file", file) },
 		refused: func(_ *x509.CertPool, err error) {
-			log.Warn("the new authorities cannot be used: those before stay", "error", err)
+			log.Warn("invalid CA certificates; keeping the previous ones", "error", err)
 		},
 		now: time.Now,
 	}}
@@ -37,7 +37,7 @@ func readAuthorities(file string) (*x509.CertPool, error) {
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("%s has no certificate in PEM", file)
+		return nil, fmt.Errorf("%s contains no PEM certificate", file)
 	}
 	return pool, nil
 }

@@ -20,16 +20,16 @@ func Open(certFile, keyFile string, log *slog.Logger) (*Pair, error) {
 	p.watched = watched[*tls.Certificate]{
 		names:   []string{certFile, keyFile},
 		parse:   func() (*tls.Certificate, error) { return readPair(certFile, keyFile) },
-		changed: func(c *tls.Certificate) { p.tell("certificate read again", c) },
+		changed: func(c *tls.Certificate) { p.tell("certificate reloaded", c) },
 		refused: func(c *tls.Certificate, err error) {
-			log.Warn("the new certificate cannot be used: the one before it stays", "error", err, "ends", c.Leaf.NotAfter)
+			log.Warn("invalid certificate; keeping the previous one", "error", err, "ends", c.Leaf.NotAfter)
 		},
 		now: time.Now,
 	}
 	if err := p.read(); err != nil {
 		return nil, fmt.Errorf("certificate: %w", err)
 	}
-	p.tell("certificate read", p.value)
+	p.tell("certificate loaded", p.value)
 	return p, nil
 }
 
@@ -57,9 +57,9 @@ func (p *Pair) tell(what string, c *tls.Certificate) {
 	now, of := p.now(), c.Leaf
 	switch {
 	case now.After(of.NotAfter):
-		p.log.Warn(what+", and it has ended: clients refuse it", "file", p.file, "ended", of.NotAfter)
+		p.log.Warn(what+", but it has expired: clients will reject it", "file", p.file, "ended", of.NotAfter)
 	case now.Before(of.NotBefore):
-		p.log.Warn(what+", and it does not hold yet: clients refuse it", "file", p.file, "begins", of.NotBefore)
+		p.log.Warn(what+", but it is not valid yet: clients will reject it", "file", p.file, "begins", of.NotBefore)
 	default:
 		p.log.Info(what, "file", p.file, "ends", of.NotAfter)
 	}

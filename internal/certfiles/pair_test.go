@@ -66,7 +66,7 @@ func TestANewPairIsUsedOnceItIsWhole(t *testing.T) {
 	now = now.AddDate(100, 0, 0)
 	write(keyFile, firstKey)
 	write(certFile, firstCert)
-	if p.Renew(); !strings.Contains(said.String(), "level=WARN") || !strings.Contains(said.String(), "it has ended") {
+	if p.Renew(); !strings.Contains(said.String(), "level=WARN") || !strings.Contains(said.String(), "it has expired") {
 		t.Errorf("a certificate that has ended is no warning: %s", said.String())
 	}
 	if err := os.Remove(keyFile); err != nil {

@@ -71,7 +71,7 @@ func (r *Reader) unclosed() string {
 		r.at, r.next = r.second, r.line+1
 	}
 	r.lost = r.line
-	return "a quote is not closed, or one inside a quoted cell is not doubled; reading went on at the next line"
+	return "a quote is not closed, or one inside a quoted cell is not doubled; resumed at the next line"
 }
 
 // step takes one byte of a row.
@@ -100,7 +100,7 @@ func (r *Reader) step(state int, c byte, bad string) (int, string) {
 			if state == cellStart {
 				return cellQuoted, bad
 			}
-			return cellPlain, either(bad, "a quote in a cell that does not begin with one")
+			return cellPlain, either(bad, "a quote in an unquoted cell")
 		}
 		state = cellPlain
 	}

@@ -150,7 +150,7 @@ func (r *Reader) Read() ([]string, error) {
 				return cells, nil
 			}
 			_ = r.unclosed()
-			bad = "a quote is not closed: other rows stand in it; reading went on at the next line"
+			bad = "a quote is not closed and spans other rows; resumed at the next line"
 		}
 		r.torn = r.torn || r.lost > 0
 		return nil, &Error{Line: r.line, Message: bad, Code: r.code()}
@@ -228,7 +228,7 @@ func (r *Reader) cut(line []byte) (bad string) {
 func (r *Reader) senseless() string {
 	width := len(r.ends)
 	if r.lost > 0 && width != r.widths[0] && width != r.widths[1] {
-		return fmt.Sprintf("not read: it stands after the quote of line %d that is not closed, and has %d cells, not %d", r.lost, width, r.widths[0])
+		return fmt.Sprintf("skipped: it follows the unclosed quote in line %d and has %d cells, not %d", r.lost, width, r.widths[0])
 	}
 	r.lost, r.widths[1] = 0, width
 	if r.widths[0] == 0 {

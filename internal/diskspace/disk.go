@@ -14,7 +14,7 @@ import (
 
 // ErrNoSpace means that nothing was written, or that it was stopped. It is an ENOSPC, as
 // what the disk itself would have said a little later.
-var ErrNoSpace = fmt.Errorf("not enough free space beside the watermark: %w", syscall.ENOSPC)
+var ErrNoSpace = fmt.Errorf("not enough free space above the watermark: %w", syscall.ENOSPC)
 
 // IsFull reports whether an error is that of a full disk, or of a used up quota.
 func IsFull(err error) bool {
@@ -106,7 +106,7 @@ func (d *Disk) ask(bytes int64, keep uint64) (*Use, error) {
 	u := &Use{disk: d, least: keep}
 	switch {
 	case bytes >= 0 && free < keep+uint64(bytes):
-		return nil, fmt.Errorf("%s: %w: %d bytes, %d are free, %d stay free", d.name, ErrNoSpace, bytes, free, keep)
+		return nil, fmt.Errorf("%s: %w: %d bytes needed, %d free, %d reserved", d.name, ErrNoSpace, bytes, free, keep)
 	case bytes < 0:
 		u.least = min(keep, free/2) // on some file systems to write over is to take more
 	}
@@ -125,7 +125,7 @@ func (u *Use) Still() error {
 		return nil
 	}
 	if free, err := u.disk.Free(); err == nil && free < u.least {
-		return fmt.Errorf("%s: %w: %d bytes are left, %d stay free", u.disk.name, ErrNoSpace, free, u.least)
+		return fmt.Errorf("%s: %w: %d bytes are left, %d reserved", u.disk.name, ErrNoSpace, free, u.least)
 	}
 	return nil
 }

@@ -150,9 +150,9 @@ func NoName(member, cell string) string {
 	}
 	switch cell = strings.TrimSpace(cell); {
 	case spelling.IsShortened(cell):
-		return "a spreadsheet has shortened: format the column as text before the numbers are put in"
+		return "was truncated by a spreadsheet: format the column as text before entering the numbers"
 	case spelling.IsSheetError(cell):
-		return "is an error of a spreadsheet: write what belongs there"
+		return "is a spreadsheet error: enter the correct value"
 	}
 	return ""
 }

@@ -33,7 +33,7 @@ func ReadMemory(log *slog.Logger) Memory {
 	}{{"machine", installed}, {"container", ofControlGroup}, {"process", ofProcess}} {
 		bytes, err := source.read()
 		if err != nil {
-			log.Debug("a limit of memory cannot be read", "of", source.of, "error", err)
+			log.Debug("cannot read the memory limit", "of", source.of, "error", err)
 			continue
 		}
 		if bytes > 0 && (lowest.Bytes == 0 || bytes < lowest.Bytes) {

@@ -42,7 +42,7 @@ func openBucket(address string, o Options) (Store, error) {
 	endpoint := cmp.Or(o.Endpoint, os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL"), amazon)
 	u, err := url.Parse(endpoint)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.Path != "" && u.Path != "/" || u.User != nil {
-		return nil, fmt.Errorf("the endpoint of a bucket has the form https://HOST, and not %q", endpoint)
+		return nil, fmt.Errorf("the bucket endpoint must have the form https://HOST, not %q", endpoint)
 	}
 	// Only what the operator has set: no address is asked for keys, as some clients do.
 	keys := credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}})
@@ -58,8 +58,8 @@ func openBucket(address string, o Options) (Store, error) {
 		return nil, fmt.Errorf("%s: %w", address, err)
 	}
 	if v, err := keys.GetWithContext(client.CredContext()); err != nil || v.AccessKeyID == "" {
-		return nil, errors.Join(fmt.Errorf("%s: there is no key for it: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "+
-			"or AWS_PROFILE and a file ~/.aws/credentials", address), err)
+		return nil, errors.Join(fmt.Errorf("%s: no credentials: set AWS_ACCESS_KEY_ID and "+
+			"AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with ~/.aws/credentials", address), err)
 	}
 	return &bucket{client: client, bucket: name, prefix: prefix, address: address}, nil
 }

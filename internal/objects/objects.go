@@ -64,10 +64,10 @@ func Open(fsys vfs.FS, address string, o Options) (Store, error) {
 		return openBucket(address, o)
 	}
 	if name, _, ok := strings.Cut(address, "://"); ok {
-		return nil, fmt.Errorf("%q: %s is no place for backups; give a directory or s3://BUCKET/PREFIX", address, name)
+		return nil, fmt.Errorf("%q: %s is not a supported backup destination; use a directory or s3://BUCKET/PREFIX", address, name)
 	}
 	if address == "" {
-		return nil, errors.New("no directory is named")
+		return nil, errors.New("no directory specified")
 	}
 	return &directory{fs: fsys, root: address}, nil
 }
@@ -76,7 +76,7 @@ func Open(fsys vfs.FS, address string, o Options) (Store, error) {
 func bucketOf(address string) (bucket, prefix string, err error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" || u.Port() != "" {
-		return "", "", errors.New("the address of a bucket has the form s3://BUCKET/PREFIX")
+		return "", "", errors.New("a bucket URL must have the form s3://BUCKET/PREFIX")
 	}
 	if prefix = strings.Trim(u.Path, "/"); prefix != "" {
 		prefix += "/"
@@ -87,7 +87,7 @@ func bucketOf(address string) (bucket, prefix string, err error) {
 // sound reports whether a name is one that a store takes: no part of it is empty or leads out.
 func sound(name string) error {
 	if !fs.ValidPath(name) || name == "." || strings.Contains(name, `\`) {
-		return fmt.Errorf("%q is no name of an object", name)
+		return fmt.Errorf("invalid object name %q", name)
 	}
 	return nil
 }

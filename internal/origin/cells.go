@@ -179,7 +179,7 @@ func minus(a, b string) (rest, bad string) {
 		return "", "write numbers like 1250"
 	}
 	if x.Cmp(y) < 0 {
-		return "", "more was spent than there was"
+		return "", "the amount spent exceeds the initial balance"
 	}
 	_, centsA, _ := strings.Cut(a, ".")
 	_, centsB, _ := strings.Cut(b, ".")

@@ -17,7 +17,7 @@ var magentoCodes = system{
 	never: "value discount discounttype percentoff amountoff amount balance",
 	columns: []column{
 		{name: "Coupon Code", mark: 1, to: code, how: text, says: "the code"},
-		{name: "Times Used", mark: 1, to: used, how: count, says: "how often it was used"},
+		{name: "Times Used", mark: 1, to: used, how: count, says: "the usage count"},
 		{name: "Created|Created On|Uses|Used", how: left, says: "not needed"},
 	},
 	bare: true,
@@ -31,12 +31,12 @@ var mageworxCards = system{
 	about:  "`gift_cards_export_file.csv`.",
 	columns: []column{
 		{name: "Card Code", mark: 1, to: code, how: text, says: "the code"},
-		{name: "Card Balance", mark: 1, to: giftBalance, how: money, says: "what is left"},
-		{name: "Card Amount", mark: 1, to: giftAmount, how: money, says: "what the card had at first"},
+		{name: "Card Balance", mark: 1, to: giftBalance, how: money, says: "the remaining balance"},
+		{name: "Card Amount", mark: 1, to: giftAmount, how: money, says: "the initial balance"},
 		{name: "Card Currency", mark: 1, to: currency, how: word, says: "the currency"},
-		{name: "Card Status", mark: 1, to: active, says: "1 for cards that work and 2 for used ones; others do not work"},
-		{name: "Expiration Date", to: end, how: moment, says: "the end"},
-		{name: "Mail From|Mail To|User Email", how: somebody, says: "left out, since whoever sees the code would read it"},
+		{name: "Card Status", mark: 1, to: active, says: "1 for active cards and 2 for used ones; others are disabled"},
+		{name: "Expiration Date", to: end, how: moment, says: "the expiration date"},
+		{name: "Mail From|Mail To|User Email", how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
 		{name: "Message", how: kept, says: "kept as metadata"},
 		{name: "Card ID|Card Type|Country|State|City|Street|Zip|Phone|Customer ID|Created Date|Store Code|Group Name", how: left, says: "not needed"},
 	},
@@ -63,10 +63,10 @@ var adobeCards = system{
 	about:  "Marketing → Gift Card Accounts → Export.",
 	columns: []column{
 		{name: "Code", to: code, how: text, says: "the code"},
-		{name: "Balance", mark: 1, to: giftBalance, how: money, says: "what is left"},
-		{name: "End", mark: 1, to: end, how: moment, says: "the last day"},
-		{name: "Active", to: active, how: state, says: "whether the card works"},
-		{name: "Status", to: status, says: "cards that were moved to a customer's credit (`Redeemed`) are refused: the money is there"},
+		{name: "Balance", mark: 1, to: giftBalance, how: money, says: "the remaining balance"},
+		{name: "End", mark: 1, to: end, how: moment, says: "the last valid day"},
+		{name: "Active", to: active, how: state, says: "whether the card is active"},
+		{name: "Status", to: status, says: "cards converted to store credit (`Redeemed`) are rejected"},
 		{name: "Website", mark: 1, how: left, says: "not needed"},
 		{name: "ID|Created", how: left, says: "not needed"},
 	},
@@ -76,7 +76,7 @@ var adobeCards = system{
 		r.out[kind] = giftCard
 		switch state := r.theirs("Status"); fold(state) {
 		case "redeemed":
-			return "was moved to a customer's store credit, where its money is"
+			return "was converted to a customer's store credit"
 		case "available", "used", "expired":
 		default:
 			r.out[status] = state

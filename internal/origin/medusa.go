@@ -15,23 +15,23 @@ var medusa = system{
 	unit: Major,
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
-		{name: "is_automatic", mark: 1, says: "promotions that apply by themselves are refused"},
-		{name: "promotion_type", says: "`standard`; others are refused"},
-		{name: "target_type", mark: 1, says: "`order` or `items`; others are refused"},
+		{name: "is_automatic", mark: 1, says: "automatic promotions are rejected"},
+		{name: "promotion_type", says: "`standard`; others are rejected"},
+		{name: "target_type", mark: 1, says: "`order` or `items`; others are rejected"},
 		{name: "method", says: "`percentage` or `fixed`"},
 		{name: "value", to: value, says: "the discount"},
 		{name: "currency_code", to: currency, says: "the currency of an amount"},
-		{name: "allocation", mark: 1, says: "with `each` and `once` an amount is off each unit"},
-		{name: "usage_limit", to: uses, how: limit, says: "how often the code can be used"},
-		{name: "used", to: used, how: count, says: "how often it was used"},
-		{name: "status", to: active, says: "whether it works"},
-		{name: "starts_at", to: start, how: morning, says: "the first instant"},
-		{name: "ends_at", to: end, how: morning, says: "the end"},
-		{name: "max_quantity", how: lost, says: "for how many units it is at most"},
-		{name: "rules", how: lost, says: "the customers, regions or channels that it is for"},
-		{name: "target_rules", how: lost, says: "the products that it is for"},
+		{name: "allocation", mark: 1, says: "with `each` and `once`, the amount applies per unit"},
+		{name: "usage_limit", to: uses, how: limit, says: "the usage limit"},
+		{name: "used", to: used, how: count, says: "the usage count"},
+		{name: "status", to: active, says: "whether the code is active"},
+		{name: "starts_at", to: start, how: morning, says: "the start time"},
+		{name: "ends_at", to: end, how: morning, says: "the expiration date"},
+		{name: "max_quantity", how: lost, says: "the maximum number of discounted units"},
+		{name: "rules", how: lost, says: "customer, region or channel restrictions"},
+		{name: "target_rules", how: lost, says: "the products it applies to"},
 		{name: "campaign_budget", how: lost, says: "the budget of its campaign"},
-		{name: "is_tax_inclusive", mark: 1, how: loses, says: "that an amount is without tax"},
+		{name: "is_tax_inclusive", mark: 1, how: loses, says: "whether the amount excludes tax"},
 	},
 	proof:  3,
 	sets:   []target{kind, discountType, value, effect},
@@ -47,15 +47,15 @@ func finishMedusa(r *row) (refused string) {
 	}
 	switch what, target := r.theirs("promotion_type"), r.theirs("target_type"); {
 	case yes(r.theirs("is_automatic")):
-		return "applies by itself, so make a promotion of it"
+		return "is an automatic discount: create a promotion for it"
 	case r.theirs("usage_limit") == "0":
-		return "has a limit of 0, with which nobody can use it"
+		return "has a usage limit of 0 and cannot be used"
 	case what == "buyget":
 		return r.buysAndGets()
 	case what != "" && what != "standard":
-		return "is of the type " + short(what) + ", which is no discount of an order here"
+		return "has the unsupported type " + short(what)
 	case target != "order" && target != "items":
-		return "is of the type " + short(target) + ", which is no discount of an order here"
+		return "has the unsupported type " + short(target)
 	}
 	switch method := r.theirs("method"); method {
 	case "percentage":
@@ -70,6 +70,6 @@ func finishMedusa(r *row) (refused string) {
 		r.out[currency] = strings.ToUpper(r.theirs("currency_code"))
 		return r.takes(amountOff, r.theirs("value"))
 	default:
-		return "is of the type " + short(method) + ", which is no discount of an order here"
+		return "has the unsupported type " + short(method)
 	}
 }

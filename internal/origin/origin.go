@@ -80,11 +80,11 @@ func Named(name string, header []string) (*Origin, error) {
 		}
 	}
 	if best == nil {
-		return nil, fmt.Errorf("no system is called %q; there are %s", name, strings.Join(Names(), ", "))
+		return nil, fmt.Errorf("unknown system %q; valid values: %s", name, strings.Join(Names(), ", "))
 	}
 	o := open(best, header)
 	if o.Refused() == "" && o.Key() < 0 {
-		return nil, fmt.Errorf("no column for the codes as %s has it (%s) is in the header: %s", best.title, best.code(), strings.Join(header, ", "))
+		return nil, fmt.Errorf("the code column of %s (%s) is missing from the header: %s", best.title, best.code(), strings.Join(header, ", "))
 	}
 	return o, nil
 }
@@ -187,7 +187,7 @@ func (o *Origin) Refused() string {
 	}
 	for _, need := range o.sys.needs {
 		if !slices.ContainsFunc(strings.Split(need, "|"), o.row.has) {
-			return "the file has no column " + strings.ReplaceAll(need, "|", " or ") + ": export it, too"
+			return "the file has no column " + strings.ReplaceAll(need, "|", " or ") + ": include it in the export"
 		}
 	}
 	return ""
@@ -217,7 +217,7 @@ func (o *Origin) Notes() []string {
 		}
 	}
 	if limits != "" {
-		notes = append(notes, "the file has no column "+limits+": a discount can be used once, or as often as the campaign says")
+		notes = append(notes, "the file has no column "+limits+": discounts use the campaign's limit, or are single-use")
 	}
 	return notes
 }
@@ -272,7 +272,7 @@ func (o *Origin) Header(ours string) string {
 // InTheirs puts the column of the file into a text that says something of one of ours.
 func (o *Origin) InTheirs(text string) string {
 	for _, name := range targetNames[code:] {
-		if rest, ok := strings.CutPrefix(text, name); ok && (strings.HasPrefix(rest, " is ") || strings.HasPrefix(rest, " says ")) {
+		if rest, ok := strings.CutPrefix(text, name); ok && (strings.HasPrefix(rest, " is ") || strings.HasPrefix(rest, " indicates ")) {
 			return o.Header(name) + rest
 		}
 	}

@@ -192,15 +192,15 @@ func TestNamed(t *testing.T) {
 	f("WooCommerce", "post_title,discount_type", "woocommerce")
 	f("woocommerce", "Code,Issued value,Order item ID", "woocommerce-gift-cards")
 	f("talon one", "value", "talon-one")
-	f("woocomerce", "code", `no system is called "woocomerce"; there are voucherify, shopify,`)
-	f("talon-one", "code,limit", "no column for the codes as Talon.One coupons has it (value) is in the header: code, limit")
+	f("woocomerce", "code", `unknown system "woocomerce"; valid values: voucherify, shopify,`)
+	f("talon-one", "code,limit", "the code column of Talon.One coupons (value) is missing from the header: code, limit")
 }
 
 // Without this the codes of a file without their limits work once, and nobody is told.
 func TestMissingLimits(t *testing.T) {
 	f := func(header string, want bool) {
 		t.Helper()
-		if got := strings.Contains(strings.Join(Recognise(strings.Split(header, ",")).Notes(), ";"), "can be used once"); got != want {
+		if got := strings.Contains(strings.Join(Recognise(strings.Split(header, ",")).Notes(), ";"), "are single-use"); got != want {
 			t.Errorf("%s: told is %t", header, got)
 		}
 	}
@@ -233,8 +233,8 @@ func TestAmountsAsSpreadsheetsWriteThem(t *testing.T) {
 		}
 	}
 	const cards, discounts = "number;balance;expiration_date;recipient_email", "Name;Value;Value Type;Minimum Purchase Requirements;Times Used In Total"
-	f(cards, "A;(5.00);;", `refused: balance is "(5.00)": a card cannot have less than nothing`)
-	f(cards, "A;5,00-;;", "a card cannot have less than nothing")
+	f(cards, "A;(5.00);;", `refused: balance is "(5.00)": a card balance cannot be negative`)
+	f(cards, "A;5,00-;;", "a card balance cannot be negative")
 	f(cards, "A;5,00 €;;", "Gift Balance=5€")
 	f(discounts, "A;(15.0);percentage;;0", "Value=15;")
 	f(discounts, "A;-15,0;percentage;30,0;0", "Minimum Order Amount=30;")
@@ -288,7 +288,7 @@ func TestConditionsOfOtherShops(t *testing.T) {
 	const stripe = "code;times_redeemed;max_redemptions;restrictions"
 	f(stripe+".minimum_amount;restrictions.minimum_amount_currency", "A;0;;4000;jpy", "; Minimum Order Amount=4000JPY;")
 	f("code;times_redeemed;max_redemptions;minimum_amount_currency;minimum_amount", "A;0;;usd;4000", "; Minimum Order Amount=4000USD;")
-	f(stripe+".minimum_amount;restrictions.minimum_amount_currency", "A;0;;4000;5", "refused: has a least amount in the currency 5")
+	f(stripe+".minimum_amount;restrictions.minimum_amount_currency", "A;0;;4000;5", "refused: has a minimum amount in the currency 5")
 	f(stripe+".minimum_amount;restrictions.minimum_amount_currency", "A;0;;;jpy", "; Code=A; Redeemed Quantity=0;")
 	f(stripe, `A;0;;{"first_time_transaction": false, "minimum_amount": null}`, "; Code=A;")
 	f(stripe, `A;0;;{'first_time_transaction': False, 'minimum_amount': None}`, "; Code=A;")
@@ -353,12 +353,12 @@ func TestColumnsThatAreLeftOut(t *testing.T) {
 		"Code=TEN; Currency=eur; Discount Type=AMOUNT; Redeemed Quantity=1; Redemption Quantity=5; Value=1000; Voucher Type=DISCOUNT_VOUCHER")
 	f("stripe-coupons", "id,percent_off,max_redemptions,times_redeemed", "TEN,10,5,1",
 		"Code=TEN; Discount Type=PERCENT; Redeemed Quantity=1; Redemption Quantity=5; Value=10; Voucher Type=DISCOUNT_VOUCHER")
-	f("stripe-coupons", "id,currency,max_redemptions,times_redeemed", "TEN,eur,5,1", "the file has no column percent_off or amount_off: export it, too")
+	f("stripe-coupons", "id,currency,max_redemptions,times_redeemed", "TEN,eur,5,1", "the file has no column percent_off or amount_off: include it in the export")
 	if o := Recognise([]string{"id", "currency", "max_redemptions", "times_redeemed", "valid"}); o == nil || o.Refused() == "" {
 		t.Errorf("a file of coupons without what they give is read as %+v", o)
 	}
 	f("prestashop", "id_cart_rule,code,reduction_amount", "1,TEN,10.00", "Code=TEN; Discount Type=AMOUNT; Value=10; Voucher Type=DISCOUNT_VOUCHER")
-	f("shopify-gift-cards", "Code,Last Characters,Initial Value,Currency", "ABCD,abcd,50,EUR", "the file has no column Balance: export it, too")
+	f("shopify-gift-cards", "Code,Last Characters,Initial Value,Currency", "ABCD,abcd,50,EUR", "the file has no column Balance: include it in the export")
 	f("talon-one", "value,limitval,discount_limitval,recipientintegrationid", "ABCD,1,50,ann",
-		"ABCD refused: has money, and no column discount_counter says what was taken from it: export it, too")
+		"ABCD refused: has a balance, but the column discount_counter (amount spent) is missing: include it in the export")
 }

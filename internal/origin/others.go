@@ -9,14 +9,14 @@ var talonOne = system{
 		"`discount_limitval` become gift cards.",
 	columns: []column{
 		{name: "value", to: code, how: text, says: "the code"},
-		{name: "limitval", mark: 1, to: uses, how: limit, says: "how often the code can be used; 0 for no limit"},
-		{name: "counter", to: used, how: count, says: "how often it was used"},
-		{name: "discount_limitval", mark: 1, to: giftAmount, says: "what a gift card had at first"},
-		{name: "discount_counter", mark: 1, to: giftBalance, says: "what was taken from it"},
-		{name: "startdate", to: start, how: moment, says: "the first instant"},
-		{name: "expirydate", to: end, how: morning, says: "the end"},
-		{name: "recipientintegrationid", mark: 2, to: holder, how: id, says: "the holder, who alone can use the code"},
-		{name: "deleted", says: "deleted codes are refused"},
+		{name: "limitval", mark: 1, to: uses, how: limit, says: "the usage limit; 0 for unlimited"},
+		{name: "counter", to: used, how: count, says: "the usage count"},
+		{name: "discount_limitval", mark: 1, to: giftAmount, says: "the initial gift card balance"},
+		{name: "discount_counter", mark: 1, to: giftBalance, says: "the amount spent"},
+		{name: "startdate", to: start, how: moment, says: "the start time"},
+		{name: "expirydate", to: end, how: morning, says: "the expiration date"},
+		{name: "recipientintegrationid", mark: 2, to: holder, how: id, says: "the owner; only this customer can use the code"},
+		{name: "deleted", says: "deleted codes are rejected"},
 		{name: "attributes", how: kept, says: "kept as metadata"},
 		{name: "limits|reservation_limitval", how: lost, says: "further limits"},
 		{name: "accountid|applicationid|batchid|campaignid|created|deleted_changelogid|id|importid|is_reservation_mandatory|referralid|reservation|" +
@@ -25,14 +25,14 @@ var talonOne = system{
 	sets: []target{kind, giftAmount, giftBalance},
 	finish: func(r *row) (refused string) {
 		if yes(r.theirs("deleted")) {
-			return "was deleted there"
+			return "was deleted in the source system"
 		}
 		worth := r.theirs("discount_limitval")
 		if neutral(worth) {
 			return ""
 		}
 		if !r.has("discount_counter") {
-			return "has money, and no column discount_counter says what was taken from it: export it, too"
+			return "has a balance, but the column discount_counter (amount spent) is missing: include it in the export"
 		}
 		r.out[kind], r.out[giftAmount] = giftCard, worth
 		r.out[giftBalance], refused = minus(worth, first(r.theirs("discount_counter"), "0"))
@@ -59,13 +59,13 @@ var stripeCodes = system{
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
 		{name: "coupon|promotion", mark: 1, how: loses, says: "the discount of the code, if the file has codes of several coupons"},
-		{name: "max_redemptions", mark: 1, to: uses, how: limit, says: "how often the code can be used; empty for no limit"},
-		{name: "times_redeemed", mark: 1, to: used, how: count, says: "how often it was used"},
-		{name: "expires_at", to: end, how: moment, says: "the end"},
-		{name: "active", to: active, how: state, says: "whether it works"},
-		{name: "customer", to: holder, how: id, says: "the holder, who alone can use the code"},
+		{name: "max_redemptions", mark: 1, to: uses, how: limit, says: "the usage limit; empty for unlimited"},
+		{name: "times_redeemed", mark: 1, to: used, how: count, says: "the usage count"},
+		{name: "expires_at", to: end, how: moment, says: "the expiration date"},
+		{name: "active", to: active, how: state, says: "whether the code is active"},
+		{name: "customer", to: holder, how: id, says: "the owner; only this customer can use the code"},
 		{name: "first_time_transaction|restrictions.first_time_transaction", to: firstOrder, how: onlyYes, says: "for a customer's first order"},
-		{name: "minimum_amount|restrictions.minimum_amount", to: minimumAmount, how: atLeast, says: "the least that an order must cost"},
+		{name: "minimum_amount|restrictions.minimum_amount", to: minimumAmount, how: atLeast, says: "the minimum order amount"},
 		{name: "minimum_amount_currency|restrictions.minimum_amount_currency", how: left, says: "its currency, which must be the project's"},
 		{name: "restrictions", how: lost, says: "conditions"},
 		{name: "id|object|created|livemode", how: left, says: "not needed"},
@@ -83,7 +83,7 @@ func finishStripeCode(r *row) (refused string) {
 	unit := strings.ToUpper(r.theirs("minimum_amount_currency"))
 	if least := r.out[minimumAmount]; least != "" && !none(unit) && !strings.HasSuffix(least, unit) {
 		if strings.ContainsAny(unit, "0123456789") {
-			return "has a least amount in the currency " + short(unit) + ": write its code, such as EUR"
+			return "has a minimum amount in the currency " + short(unit) + ": use a currency code, such as EUR"
 		}
 		r.out[minimumAmount] += unit
 	}
@@ -100,15 +100,15 @@ var stripeCoupons = system{
 	never:  "code",
 	columns: []column{
 		{name: "id", to: code, how: text, says: "the code"},
-		{name: "percent_off", mark: 1, to: value, says: "the discount in per cent"},
-		{name: "amount_off", mark: 1, to: discountType, how: either, says: "or as an amount"},
+		{name: "percent_off", mark: 1, to: value, says: "the percentage off"},
+		{name: "amount_off", mark: 1, to: discountType, how: either, says: "the amount off"},
 		{name: "currency", to: currency, how: word, says: "the currency"},
-		{name: "max_redemptions", mark: 1, to: uses, how: limit, says: "how often the code can be used; empty for no limit"},
-		{name: "times_redeemed", mark: 1, to: used, how: count, says: "how often it was used"},
-		{name: "redeem_by", mark: 1, to: end, how: moment, says: "the end"},
-		{name: "valid", to: active, how: state, says: "whether it works"},
+		{name: "max_redemptions", mark: 1, to: uses, how: limit, says: "the usage limit; empty for unlimited"},
+		{name: "times_redeemed", mark: 1, to: used, how: count, says: "the usage count"},
+		{name: "redeem_by", mark: 1, to: end, how: moment, says: "the expiration date"},
+		{name: "valid", to: active, how: state, says: "whether the code is active"},
 		{name: "name", to: info, how: text, says: "`additional_info`"},
-		{name: "duration", mark: 1, how: loses, says: "that it is for several payments of a subscription"},
+		{name: "duration", mark: 1, how: loses, says: "whether it applies to several subscription payments"},
 		{name: "duration_in_months", mark: 1, how: left, says: "not needed"},
 		{name: "object|created|livemode", how: left, says: "not needed"},
 	},
@@ -131,13 +131,13 @@ var squareCards = system{
 	about: "The fields of `POST /v2/gift-cards` and `GET /v2/gift-cards` as columns.",
 	unit:  Unsaid,
 	columns: []column{
-		{name: "gan", mark: 2, to: code, how: text, says: "the number of the card"},
-		{name: "balance_money.amount|balance_money|balance|amount", to: giftBalance, how: money, says: "what is left"},
+		{name: "gan", mark: 2, to: code, how: text, says: "the card number"},
+		{name: "balance_money.amount|balance_money|balance|amount", to: giftBalance, how: money, says: "the remaining balance"},
 		{name: "balance_money.currency|currency", to: currency, how: word, says: "the currency"},
-		{name: "state", to: status, how: word, says: "only `ACTIVE` cards work"},
+		{name: "state", to: status, how: word, says: "only `ACTIVE` cards are enabled"},
 		{name: "customer_ids", how: kept, says: "kept as metadata"},
 		{name: "Activated|Last used", how: kept, says: "kept as metadata"},
-		{name: "Buyer|Recipient", how: somebody, says: "left out, since whoever sees the code would read it"},
+		{name: "Buyer|Recipient", how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
 		{name: "id|type|gan_source|created_at", how: left, says: "not needed"},
 	},
 	sets:   []target{kind},
@@ -150,12 +150,12 @@ var lightspeedCards = system{
 	title: "Lightspeed gift cards",
 	about: "The gift card export of Retail (R-Series).",
 	columns: []column{
-		{name: "Code", to: code, how: text, says: "the number of the card, without blanks"},
-		{name: "Balance", to: giftBalance, how: money, says: "what is left"},
-		{name: "Expiry", to: end, how: moment, says: "the last day"},
-		{name: "Status", to: status, how: word, says: "only `active` cards work; those that were transferred to another one are refused"},
+		{name: "Code", to: code, how: text, says: "the card number, without spaces"},
+		{name: "Balance", to: giftBalance, how: money, says: "the remaining balance"},
+		{name: "Expiry", to: end, how: moment, says: "the last valid day"},
+		{name: "Status", to: status, how: word, says: "only `active` cards are enabled; transferred cards are rejected"},
 		{name: "Customer source", mark: 1, how: left, says: "not needed"},
-		{name: "Last recipient email", mark: 2, how: somebody, says: "left out, since whoever sees the code would read it"},
+		{name: "Last recipient email", mark: 2, how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
 		{name: "Customer ID", how: kept, says: "kept as metadata"},
 		{name: "Last used", mark: 1, how: left, says: "not needed"},
 		{name: "Created at|Created", how: left, says: "not needed"},

@@ -233,7 +233,7 @@ func (r *row) read(c *column, i int, cell string) (refused string) {
 		out = cell
 	case money:
 		if out, bad = r.amount(cell); bad == "" && isNegative(cell) {
-			bad = "a card cannot have less than nothing"
+			bad = "a card balance cannot be negative"
 		}
 	case count:
 		out, bad = whole(cell)
@@ -268,7 +268,7 @@ func (r *row) read(c *column, i int, cell string) (refused string) {
 		return fmt.Sprintf("%s is %q: %s", strings.TrimSpace(r.o.header[i]), short(written), bad)
 	}
 	if before := r.out[c.to]; before != "" && before != unlimited && out != "" && before != out {
-		return fmt.Sprintf("%s is %q, and another column says %q", strings.TrimSpace(r.o.header[i]), short(cell), before)
+		return fmt.Sprintf("%s is %q, but another column has %q", strings.TrimSpace(r.o.header[i]), short(cell), before)
 	}
 	if out != "" {
 		r.out[c.to] = out
@@ -286,7 +286,7 @@ func (r *row) amount(cell string) (amount, bad string) {
 	case r.o.sys.unit == Unsaid:
 		return strings.TrimPrefix(cell, "-"), ""
 	case r.o.sys.unit == Minor && strings.ContainsAny(cell, ".,"):
-		return "", "amounts are in minor units there: write 1250 for 12.50"
+		return "", "this format uses minor units: write 1250 for 12.50"
 	}
 	unit := strings.Map(func(c rune) rune {
 		if unicode.Is(unicode.Sc, c) || unicode.IsUpper(c) {
@@ -323,7 +323,7 @@ func (r *row) shipsFree() (refused string) {
 // buysAndGets is for "buy X, get Y", of which no file has the products. A correction can say what the code gives.
 func (r *row) buysAndGets() (refused string) {
 	if r.o.corrected == nil || !r.o.corrected(r.code(), "free_item one_free_of one_free_in_every discount") {
-		return "is for buying one thing and getting another, and the file does not say which: correct the row to a free item, or to one free of several"
+		return "is a buy X get Y discount, but the file does not list its items: correct the row to a free item, or to one free of several"
 	}
 	r.out[kind] = discount
 	return ""

@@ -12,21 +12,21 @@ var shopifyDiscounts = system{
 	about:  "Discounts → Export. The file has no per-customer usage.",
 	columns: []column{
 		{name: "Name", to: code, how: text, says: "the code"},
-		{name: "Value", to: value, says: "the discount: -15.0 is 15 per cent, or 15.00 off"},
+		{name: "Value", to: value, says: "the discount: -15.0 is 15 percent or 15.00 off"},
 		{name: "Value Type", mark: 1, to: discountType, says: "`percentage` or `fixed_amount`"},
-		{name: "Type", how: loses, says: "`Amount Off`, or `Free Shipping`, whose countries and highest rate are **lost**. `Buy X Get Y` needs a correction; codes of apps are refused"},
-		{name: "Times Used In Total", mark: 2, to: used, how: count, says: "how often it was used"},
-		{name: "Usage Limit Per Code", mark: 1, to: uses, how: limit, says: "how often the code can be used; empty for no limit"},
-		{name: "Applies Once Per Customer", mark: 1, to: perCustomer, says: "one use for each customer"},
-		{name: "Status", to: status, says: "an expired code without an end does not work"},
-		{name: "Start", to: start, how: moment, says: "the first instant"},
-		{name: "End", to: end, how: moment, says: "the end"},
-		{name: "Discount Class", mark: 1, how: loses, says: "the discount is for some products, and the file does not say for which"},
-		{name: "Minimum Purchase Requirements", mark: 1, to: minimumAmount, how: loses, says: "the least that an order must cost, as `30.0`. " +
-			"Without a point it may be a number of items: write `30 EUR` for an amount"},
-		{name: "Customer Selection", mark: 1, how: lost, says: "the customers it is for, whom the file does not name"},
+		{name: "Type", how: loses, says: "`Amount Off`, or `Free Shipping`, whose countries and highest rate are **lost**. `Buy X Get Y` needs a correction; codes of apps are rejected"},
+		{name: "Times Used In Total", mark: 2, to: used, how: count, says: "the usage count"},
+		{name: "Usage Limit Per Code", mark: 1, to: uses, how: limit, says: "the usage limit; empty for unlimited"},
+		{name: "Applies Once Per Customer", mark: 1, to: perCustomer, says: "one use per customer"},
+		{name: "Status", to: status, says: "an expired code without an expiration date is disabled"},
+		{name: "Start", to: start, how: moment, says: "the start time"},
+		{name: "End", to: end, how: moment, says: "the expiration date"},
+		{name: "Discount Class", mark: 1, how: loses, says: "the discount applies to some products, which the file does not list"},
+		{name: "Minimum Purchase Requirements", mark: 1, to: minimumAmount, how: loses, says: "the minimum order amount, such as `30.0`. Without " +
+			"a decimal point it may be a quantity: write `30 EUR` for an amount"},
+		{name: "Customer Selection", mark: 1, how: lost, says: "the eligible customers, which the file does not list"},
 		{name: "Combines with Order Discounts|Combines with Product Discounts|Combines with Shipping Discounts", mark: 1, how: left,
-			says: "not read: which codes go together is a rule of the project"},
+			says: "ignored: combinations are set by the project's stacking rules"},
 		{name: "Context", how: left, says: "not needed"},
 	},
 	sets:   []target{kind, active, status, discountType, value, minimumAmount, perCustomer, effect, unitType},
@@ -39,12 +39,12 @@ func finishShopify(r *row) (refused string) {
 	switch gives {
 	case "", "amountoff", "buyxgety":
 	case "freeshipping":
-		r.lose("Type", "free shipping may be for some countries or up to some rate, and the file does not say for which")
+		r.lose("Type", "free shipping may be limited by country or rate, which the file does not specify")
 	default:
-		return "is a discount of an app, and the file does not say which"
+		return "is an app discount, whose terms are not in the file"
 	}
 	if strings.Contains(r.out[code], " ") {
-		return "is the title of an automatic discount, and no code: make a promotion of it"
+		return "is the title of an automatic discount, not a code: create a promotion for it"
 	}
 	if class := fold(r.theirs("Discount Class")); class != "" && class != "order" && gives != "freeshipping" {
 		r.lose("Discount Class", r.o.sys.says("Discount Class"))
@@ -80,7 +80,7 @@ func finishShopify(r *row) (refused string) {
 	case what == "fixedamount":
 		return r.takes(amountOff, r.theirs("Value"))
 	default:
-		return "has the value type " + short(r.theirs("Value Type")) + ": what it gives is not in the file"
+		return "has the value type " + short(r.theirs("Value Type")) + ", whose discount is not in the file"
 	}
 }
 
@@ -91,23 +91,23 @@ var shopifyCards = system{
 	about: "Products → Gift cards → Export. The export has only the last four characters of each code. Add a `Code` column with the " +
 		"full codes from your own records.",
 	columns: []column{
-		{name: "Code", to: code, how: text, says: "the whole code, in a column that you add"},
+		{name: "Code", to: code, how: text, says: "the full code, in a column that you add"},
 		{name: "Last Characters", mark: 2, says: "must be the end of the code"},
-		{name: "Balance", to: giftBalance, how: money, says: "what is left"},
-		{name: "Initial Value", to: giftAmount, how: money, says: "what the card had at first"},
+		{name: "Balance", to: giftBalance, how: money, says: "the remaining balance"},
+		{name: "Initial Value", to: giftAmount, how: money, says: "the initial balance"},
 		{name: "Currency", to: currency, how: word, says: "the currency"},
-		{name: "Expires On", to: end, how: moment, says: "the last day"},
-		{name: "Enabled?", mark: 1, to: active, how: state, says: "whether the card works"},
-		{name: "Expired?", mark: 1, says: "an expired card does not work"},
-		{name: "Customer Name|Email", how: somebody, says: "left out, since whoever sees the code would read it"},
+		{name: "Expires On", to: end, how: moment, says: "the last valid day"},
+		{name: "Enabled?", mark: 1, to: active, how: state, says: "whether the card is active"},
+		{name: "Expired?", mark: 1, says: "expired cards cannot be redeemed"},
+		{name: "Customer Name|Email", how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
 		{name: "Order Name|Note", how: kept, says: "kept as metadata"},
 		{name: "Id|Created At|Disabled At", how: left, says: "not needed"},
 	},
 	sets:   []target{kind, active},
 	needs:  []string{"Balance"},
 	finish: finishShopifyCard,
-	refused: "the file has only the last characters of each code: put the whole codes into a column Code, from the list that was kept when the " +
-		"cards were made, or make new cards and send them",
+	refused: "the file has only the last characters of each code: add a Code " +
+		"column with the full codes from your own records, or issue and send new cards",
 }
 
 func finishShopifyCard(r *row) (refused string) {

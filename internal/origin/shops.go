@@ -9,10 +9,10 @@ var odooCards = system{
 	guarded: true,
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
-		{name: "points", mark: 1, to: giftBalance, says: "the balance: money of gift cards and eWallets, points of loyalty cards"},
-		{name: "expiration_date", to: end, how: moment, says: "the last day"},
-		{name: "program_id/program_type|program_type", mark: 1, to: kind, says: "`gift_card`, `ewallet`, `loyalty`; other cards get what the campaign gives"},
-		{name: "program_id/id|program_id", mark: 1, says: "the same, if it names a program that Odoo came with"},
+		{name: "points", mark: 1, to: giftBalance, says: "the balance: an amount for gift cards and eWallets, points for loyalty cards"},
+		{name: "expiration_date", to: end, how: moment, says: "the last valid day"},
+		{name: "program_id/program_type|program_type", mark: 1, to: kind, says: "`gift_card`, `ewallet`, `loyalty`; other cards get the campaign's discount"},
+		{name: "program_id/id|program_id", mark: 1, says: "the same, for Odoo's built-in programs"},
 		{name: "partner_id/id|partner_id", mark: 1, how: kept, says: "kept as metadata"},
 		{name: "id|create_date|write_date|use_count", how: left, says: "not needed"},
 	},
@@ -31,9 +31,9 @@ func finishOdoo(r *row) (refused string) {
 	case bad != "":
 		return "points is " + short(r.theirs("points")) + ": " + bad
 	case program == "" || strings.HasPrefix(program, "__"):
-		return "may have money or points: export the field program_id/program_type, too"
+		return "may be a gift card or a loyalty card: include the field program_id/program_type in the export"
 	case !r.has("points") && (strings.HasPrefix(program, "gift_card") || strings.HasPrefix(program, "ewallet") || strings.HasPrefix(program, "loyalty")):
-		return "is a card, and no column points says what is left of it: export it, too"
+		return "is a card, but the column points (its balance) is missing: include it in the export"
 	case strings.HasPrefix(program, "gift_card"), strings.HasPrefix(program, "ewallet"):
 		r.out[kind], r.out[giftBalance] = giftCard, has
 	case strings.HasPrefix(program, "loyalty"):
@@ -63,7 +63,7 @@ var shopwareCodes = system{
 		return ""
 	},
 	bare:  true,
-	notes: []string{"the file does not say which codes were used"},
+	notes: []string{"the file does not show which codes were used"},
 }
 
 var shopwareDiscounts = system{
@@ -74,7 +74,7 @@ var shopwareDiscounts = system{
 	columns: []column{
 		{name: "consider_advanced_rules", mark: 2},
 	},
-	refused: "the file has the discounts of promotions and no codes: make a campaign with the discount, and import the codes, which are another export",
+	refused: "the file has promotion discounts but no codes: create a campaign with the discount, then import the separate export of codes",
 }
 
 var bigcommerceCoupons = system{
@@ -84,25 +84,25 @@ var bigcommerceCoupons = system{
 	about:  "The fields of `GET /v2/coupons` as columns.",
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
-		{name: "type", says: "`per_total_discount`, `percentage_discount` or `per_item_discount`; others are refused"},
+		{name: "type", says: "`per_total_discount`, `percentage_discount` or `per_item_discount`; others are rejected"},
 		{name: "amount", to: value, says: "the discount"},
-		{name: "num_uses", mark: 1, to: used, how: count, says: "how often it was used"},
-		{name: "max_uses", to: uses, how: limit, says: "how often the code can be used; 0 for no limit"},
-		{name: "max_uses_per_customer", to: perCustomer, how: limit, says: "the same for each customer"},
-		{name: "expires", to: end, how: moment, says: "the end"},
-		{name: "enabled", to: active, how: state, says: "whether it works"},
+		{name: "num_uses", mark: 1, to: used, how: count, says: "the usage count"},
+		{name: "max_uses", to: uses, how: limit, says: "the usage limit; 0 for unlimited"},
+		{name: "max_uses_per_customer", to: perCustomer, how: limit, says: "the usage limit per customer"},
+		{name: "expires", to: end, how: moment, says: "the expiration date"},
+		{name: "enabled", to: active, how: state, says: "whether the code is active"},
 		{name: "name", to: info, how: text, says: "`additional_info`"},
-		{name: "min_purchase", mark: 1, to: minimumAmount, how: atLeast, says: "the least that an order must cost"},
-		{name: "applies_to", mark: 1, how: loses, says: "the products that it is for, unless it is for all"},
-		{name: "restricted_to", mark: 1, how: lost, says: "the countries or ways of shipping that it is for"},
-		{name: "shipping_methods", how: lost, says: "the ways of shipping that it is for"},
+		{name: "min_purchase", mark: 1, to: minimumAmount, how: atLeast, says: "the minimum order amount"},
+		{name: "applies_to", mark: 1, how: loses, says: "the products it applies to, if restricted"},
+		{name: "restricted_to", mark: 1, how: lost, says: "country or shipping method restrictions"},
+		{name: "shipping_methods", how: lost, says: "shipping method restrictions"},
 		{name: "id|date_created", how: left, says: "not needed"},
 	},
 	sets:  []target{kind, discountType, value, effect},
 	needs: []string{"type", "amount"},
 	finish: func(r *row) string {
 		if to := r.theirs("applies_to"); !neutral(to) && !everyProduct(to) {
-			r.lose("applies_to", "the products that it is for")
+			r.lose("applies_to", "the products it applies to")
 		}
 		switch what := r.theirs("type"); what {
 		case "percentage_discount":
@@ -113,7 +113,7 @@ var bigcommerceCoupons = system{
 			r.out[effect] = ofEveryUnit
 			return r.takes(amountOff, r.theirs("amount"))
 		default:
-			return "is of the type " + short(what) + ", which is no discount of an order here"
+			return "has the unsupported type " + short(what)
 		}
 	},
 }
@@ -133,9 +133,9 @@ var bigcommerceCodes = system{
 	about:  "The fields of `GET /v3/promotions/{id}/codes` as columns. Pass a `--campaign` with the promotion's discount.",
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
-		{name: "current_uses", mark: 2, to: used, how: count, says: "how often it was used"},
-		{name: "max_uses", to: uses, how: limit, says: "how often the code can be used; 0 for no limit"},
-		{name: "max_uses_per_customer", to: perCustomer, how: limit, says: "the same for each customer"},
+		{name: "current_uses", mark: 2, to: used, how: count, says: "the usage count"},
+		{name: "max_uses", to: uses, how: limit, says: "the usage limit; 0 for unlimited"},
+		{name: "max_uses_per_customer", to: perCustomer, how: limit, says: "the usage limit per customer"},
 		{name: "id|created", how: left, says: "not needed"},
 	},
 	bare: true,
@@ -149,13 +149,13 @@ var bigcommerceCards = system{
 	about:  "The fields of `GET /v2/gift_certificates` as columns.",
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
-		{name: "balance", to: giftBalance, how: money, says: "what is left"},
-		{name: "amount", to: giftAmount, how: money, says: "what the card had at first"},
+		{name: "balance", to: giftBalance, how: money, says: "the remaining balance"},
+		{name: "amount", to: giftAmount, how: money, says: "the initial balance"},
 		{name: "currency_code", mark: 1, to: currency, how: word, says: "the currency"},
-		{name: "status", to: status, how: word, says: "only `active` cards work"},
-		{name: "expiry_date", to: end, how: moment, says: "the end"},
-		{name: "to_email", mark: 1, how: somebody, says: "left out, since whoever sees the code would read it"},
-		{name: "to_name|from_name|from_email", mark: 1, how: somebody, says: "left out, since whoever sees the code would read it"},
+		{name: "status", to: status, how: word, says: "only `active` cards are enabled"},
+		{name: "expiry_date", to: end, how: moment, says: "the expiration date"},
+		{name: "to_email", mark: 1, how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "to_name|from_name|from_email", mark: 1, how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
 		{name: "message", mark: 1, how: kept, says: "kept as metadata"},
 		{name: "id|customer_id|order_id|template|purchase_date", how: left, says: "not needed"},
 	},

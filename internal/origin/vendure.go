@@ -11,15 +11,15 @@ var vendure = system{
 		"per-customer usage are not included.",
 	unit: Minor,
 	columns: []column{
-		{name: "couponCode", mark: 1, to: code, how: text, says: "the code; promotions without one apply by themselves and are refused"},
-		{name: "actions", to: value, says: "the discount: one of `order_percentage_discount` and `order_fixed_discount`; others are refused"},
-		{name: "conditions", how: loses, says: "what it asks of an order, but for a least amount with tax"},
-		{name: "usageLimit", to: uses, how: limit, says: "how often the code can be used"},
-		{name: "perCustomerUsageLimit", mark: 1, to: perCustomer, how: limit, says: "the same for each customer"},
-		{name: "timesUsed", to: used, how: count, says: "how often it was used"},
-		{name: "startsAt", to: start, how: morning, says: "the first instant"},
-		{name: "endsAt", to: end, how: morning, says: "the end"},
-		{name: "enabled", to: active, how: state, says: "whether it works"},
+		{name: "couponCode", mark: 1, to: code, how: text, says: "the code; automatic promotions have none and are rejected"},
+		{name: "actions", to: value, says: "the discount: one of `order_percentage_discount` and `order_fixed_discount`; others are rejected"},
+		{name: "conditions", how: loses, says: "order conditions other than a minimum amount including tax"},
+		{name: "usageLimit", to: uses, how: limit, says: "the usage limit"},
+		{name: "perCustomerUsageLimit", mark: 1, to: perCustomer, how: limit, says: "the usage limit per customer"},
+		{name: "timesUsed", to: used, how: count, says: "the usage count"},
+		{name: "startsAt", to: start, how: morning, says: "the start time"},
+		{name: "endsAt", to: end, how: morning, says: "the expiration date"},
+		{name: "enabled", to: active, how: state, says: "whether the code is active"},
 		{name: "priorityScore", mark: 2, how: left, says: "not needed"},
 		{name: "id|createdAt|updatedAt|deletedAt", how: left, says: "not needed"},
 	},
@@ -27,7 +27,7 @@ var vendure = system{
 	sets:   []target{kind, discountType, value, minimumAmount},
 	needs:  []string{"actions", "timesUsed"},
 	finish: finishVendure,
-	notes:  []string{"amounts are taken for the project's currency"},
+	notes:  []string{"amounts are read in the project's currency"},
 }
 
 // operation is an action or a condition of a promotion.
@@ -50,15 +50,15 @@ func finishVendure(r *row) (refused string) {
 	asked := r.theirs("conditions")
 	switch {
 	case r.out[code] == "":
-		return "has no code: it applies by itself, so make a promotion of it"
+		return "has no code: it is an automatic discount, so create a promotion for it"
 	case !none(r.theirs("deletedAt")):
 		return "was deleted"
 	case r.theirs("usageLimit") == "0" || r.theirs("perCustomerUsageLimit") == "0":
-		return "has a limit of 0, with which nobody can use it"
+		return "has a usage limit of 0 and cannot be used"
 	case json.Unmarshal([]byte(r.theirs("actions")), &actions) != nil, !none(asked) && json.Unmarshal([]byte(asked), &conditions) != nil:
 		return "has actions or conditions that cannot be read"
 	case len(actions) != 1:
-		return "has no action or several, and a code has one discount here"
+		return "must have exactly one action, because a code has one discount"
 	}
 	asksMore := false
 	for i := range conditions {
@@ -82,6 +82,6 @@ func finishVendure(r *row) (refused string) {
 	case "order_fixed_discount":
 		return r.takes(amountOff, a.arg("discount"))
 	default:
-		return "is of the type " + short(a.Code) + ", which is no discount of an order here"
+		return "has the unsupported type " + short(a.Code)
 	}
 }

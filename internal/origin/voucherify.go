@@ -15,22 +15,22 @@ var voucherify = system{
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
 		{name: "voucher_type", mark: 1, to: kind, says: "discount, gift card or loyalty card"},
-		{name: "discount_type", to: discountType, says: "what a discount takes off"},
-		{name: "value", to: value, says: "the discount; of a card what is left, or with `redeemed_amount` what it had at first"},
+		{name: "discount_type", to: discountType, says: "the discount type"},
+		{name: "value", to: value, says: "the discount, or a card's remaining balance (its initial balance if the file has `redeemed_amount`)"},
 		{name: "gift_balance", to: giftBalance, says: "the balance of a gift card"},
 		{name: "loyalty_balance", to: loyaltyBalance, says: "the balance of a loyalty card"},
-		{name: "redeemed_amount|redeemed_points", mark: 1, says: "what was spent of a card"},
-		{name: "redemption_quantity", to: uses, how: limit, says: "how often the code can be used; empty or 0 for no limit"},
-		{name: "redemption_limit", mark: 1, to: uses, how: limit, says: "how often the code can be used; empty or 0 for no limit"},
-		{name: "redemption_count|redeemed_quantity", mark: 1, to: used, how: count, says: "how often it was used"},
-		{name: "active", to: active, how: state, says: "whether it works"},
-		{name: "start_date", to: start, how: moment, says: "the first instant"},
-		{name: "expiration_date", to: end, how: moment, says: "the end"},
-		{name: "customer_source_id", mark: 1, to: holder, how: text, says: "the holder, who alone can use the code"},
-		{name: "customer_id", how: loses, says: "is the holder's id in Voucherify, which nobody knows here: export customer_source_id, too"},
-		{name: "validation_rules_id", mark: 1, how: same, says: "the id of a validation rule; it must exist here"},
-		{name: "formula", mark: 1, how: lost, says: "a discount by a formula"},
-		{name: "is_referral_code", mark: 1, how: same, says: "referral codes are refused"},
+		{name: "redeemed_amount|redeemed_points", mark: 1, says: "the amount spent from a card"},
+		{name: "redemption_quantity", to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
+		{name: "redemption_limit", mark: 1, to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
+		{name: "redemption_count|redeemed_quantity", mark: 1, to: used, how: count, says: "the usage count"},
+		{name: "active", to: active, how: state, says: "whether the code is active"},
+		{name: "start_date", to: start, how: moment, says: "the start time"},
+		{name: "expiration_date", to: end, how: moment, says: "the expiration date"},
+		{name: "customer_source_id", mark: 1, to: holder, how: text, says: "the owner; only this customer can use the code"},
+		{name: "customer_id", how: loses, says: "is Voucherify's internal ID for the owner: include customer_source_id in the export"},
+		{name: "validation_rules_id", mark: 1, how: same, says: "the ID of a validation rule, which must exist in Scrip"},
+		{name: "formula", mark: 1, how: lost, says: "a formula-based discount"},
+		{name: "is_referral_code", mark: 1, how: same, says: "referral codes are rejected"},
 		{name: "discount_amount_limit|discount_unit_type|discount_effect|discount_unit_effect|category|additional_info|metadata|campaign",
 			how: same, says: "as in any file"},
 		{name: "validity_timeframe_interval|validity_timeframe_duration|validity_day_of_week", mark: 1, how: same, says: "as in any file"},
@@ -42,7 +42,7 @@ var voucherify = system{
 
 func finishVoucherify(r *row) (refused string) {
 	if r.out[holder] == "" && !neutral(r.theirs("customer_id")) {
-		r.lose("customer_id", "is the holder's id in Voucherify, which nobody knows here: export customer_source_id, too")
+		r.lose("customer_id", "is Voucherify's internal ID for the owner: include customer_source_id in the export")
 	}
 	r.out[kind] = r.theirs("voucher_type")
 	worth, balance := r.theirs("value"), giftBalance

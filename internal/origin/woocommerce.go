@@ -16,42 +16,42 @@ var woocommerceCoupons = system{
 	columns: []column{
 		{name: "post_title|code|coupon_code", to: code, how: text, says: "the code"},
 		{name: "discount_type|coupon_type", to: discountType, says: "`percent`, `fixed_cart`, `fixed_product`; `smart_coupon` is store credit and becomes a gift card"},
-		{name: "coupon_amount", mark: 2, to: value, says: "the discount, or what is left of store credit"},
+		{name: "coupon_amount", mark: 2, to: value, says: "the discount, or the remaining store credit"},
 		{name: "amount", to: value, says: "the same in the fields of the REST API"},
 		{name: "post_excerpt", mark: 1, to: info, how: text, says: "`additional_info`"},
 		{name: "description", to: info, how: text, says: "`additional_info`"},
-		{name: "post_status", mark: 1, to: status, says: "only `publish` and `future` work; coupons in the bin are refused"},
-		{name: "status", to: status, says: "only `publish` and `future` work; coupons in the bin are refused"},
-		{name: "post_date", to: start, says: "the first instant of `future` coupons"},
-		{name: "usage_limit", to: uses, how: limit, says: "how often the code can be used; empty or 0 for no limit"},
-		{name: "usage_limit_per_user", to: perCustomer, how: limit, says: "the same for each customer"},
-		{name: "usage_count", to: used, how: count, says: "how often it was used"},
-		{name: "_used_by", to: usedBy, says: "who used it: customers by `source_id` (their number in WooCommerce) or e-mail"},
-		{name: "date_expires", mark: 1, to: end, how: morning, says: "the end. A day means its beginning, as in WooCommerce"},
+		{name: "post_status", mark: 1, to: status, says: "only `publish` and `future` are enabled; trashed coupons are rejected"},
+		{name: "status", to: status, says: "only `publish` and `future` are enabled; trashed coupons are rejected"},
+		{name: "post_date", to: start, says: "the start time of `future` coupons"},
+		{name: "usage_limit", to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
+		{name: "usage_limit_per_user", to: perCustomer, how: limit, says: "the usage limit per customer"},
+		{name: "usage_count", to: used, how: count, says: "the usage count"},
+		{name: "_used_by", to: usedBy, says: "past users, by `source_id` (their WooCommerce ID) or email"},
+		{name: "date_expires", mark: 1, to: end, how: morning, says: "the expiration date; codes expire at the start of that day, as in WooCommerce"},
 		{name: "expiry_date", to: end, says: "the same, if there is no `date_expires`"},
-		{name: "customer_email", to: holderEmail, says: "the holder, who alone can use the code; several addresses become a condition"},
-		{name: "email_restrictions", mark: 1, to: holderEmail, says: "the holder, who alone can use the code; several addresses become a condition"},
-		{name: "minimum_amount", to: minimumAmount, how: atLeast, says: "the least that an order must cost"},
-		{name: "maximum_amount", to: maximumAmount, how: atLeast, says: "the most that it may cost"},
-		{name: "product_ids", to: applicableTo, how: loses, says: "the products that it is for; with `fixed_cart` one of them must be in the order"},
-		{name: "exclude_product_ids|excluded_product_ids", to: withoutProducts, how: loses, says: "with `fixed_cart` the products that the order must not have; **lost** with others: the products that they are not for"},
-		{name: "product_SKUs", how: loses, says: "the products that it is for, if the file has no ids"},
-		{name: "exclude_product_SKUs", how: loses, says: "the products that it is not for, if the file has no ids"},
-		{name: "product_categories|exclude_product_categories|excluded_product_categories", how: lost, says: "the categories that it is for, or not for"},
-		{name: "limit_usage_to_x_items", mark: 1, how: lost, says: "the number of items that it is for"},
-		{name: "exclude_sale_items", how: lost, says: "that it is not for items on sale"},
-		{name: "individual_use", mark: 1, how: lost, says: "that no other code goes with it, which is a rule of the project here"},
-		{name: "free_shipping", how: lost, says: "free shipping beside a discount. A code that gives nothing else keeps it, and loses the shipping zones that it is for"},
+		{name: "customer_email", to: holderEmail, says: "the owner; only this customer can use the code. Several addresses become a condition"},
+		{name: "email_restrictions", mark: 1, to: holderEmail, says: "the owner; only this customer can use the code. Several addresses become a condition"},
+		{name: "minimum_amount", to: minimumAmount, how: atLeast, says: "the minimum order amount"},
+		{name: "maximum_amount", to: maximumAmount, how: atLeast, says: "the maximum order amount"},
+		{name: "product_ids", to: applicableTo, how: loses, says: "the products it applies to; with `fixed_cart` the order must contain one of them"},
+		{name: "exclude_product_ids|excluded_product_ids", to: withoutProducts, how: loses, says: "the products it excludes: with `fixed_cart` the order must not contain them; **lost** with other types"},
+		{name: "product_SKUs", how: loses, says: "the products it applies to, if the file has no IDs"},
+		{name: "exclude_product_SKUs", how: loses, says: "the products it excludes, if the file has no IDs"},
+		{name: "product_categories|exclude_product_categories|excluded_product_categories", how: lost, says: "included or excluded categories"},
+		{name: "limit_usage_to_x_items", mark: 1, how: lost, says: "the number of items it applies to"},
+		{name: "exclude_sale_items", how: lost, says: "the exclusion of sale items"},
+		{name: "individual_use", mark: 1, how: lost, says: "individual use only, which Scrip controls with stacking rules"},
+		{name: "free_shipping", how: lost, says: "free shipping in addition to a discount. A code with only free shipping keeps it but loses its shipping zones"},
 		{name: "sc_restrict_to_new_user", to: firstOrder, how: onlyYes, says: "for a customer's first order"},
-		{name: "sc_disable_email_restriction", says: "`yes`: store credit can be used by anybody"},
+		{name: "sc_disable_email_restriction", says: "`yes`: anyone can use the store credit"},
 		{name: "date_created|date_created_gmt|date_modified|date_modified_gmt|date_expires_gmt|meta_data|_links|ID|post_author|post_parent|menu_order|sc_coupon_validity|validity_suffix|auto_generate_coupon|coupon_title_prefix|" +
 			"coupon_title_suffix|is_pick_price_of_product|sc_is_visible_storewide", how: left, says: "not needed"},
 	},
 	sets:   []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
 	needs:  []string{"discount_type", "coupon_amount|amount"},
 	finish: finishWooCommerce,
-	notes: []string{"the codes end as in WooCommerce: when the day of their end begins",
-		"products and customers go by their numbers in WooCommerce: name them so in your orders"},
+	notes: []string{"codes expire at the start of their expiration day, as in WooCommerce",
+		"products and customers are identified by their WooCommerce IDs: use the same IDs in your orders"},
 }
 
 func finishWooCommerce(r *row) (refused string) {
@@ -60,7 +60,7 @@ func finishWooCommerce(r *row) (refused string) {
 	case "future":
 		r.out[start] = when(r.theirs("post_date"), true)
 	case "trash":
-		return "is in the bin of the shop"
+		return "is in the shop's trash"
 	default: // draft, pending, private
 		r.out[status] = state
 	}
@@ -98,7 +98,7 @@ func finishWooCommerce(r *row) (refused string) {
 		r.out[giftBalance], refused = r.amount(first(off, "0"))
 		return refused
 	default:
-		return "has the discount type " + short(how) + ", which is not carried out"
+		return "has the unsupported discount type " + short(how)
 	}
 }
 
@@ -136,7 +136,7 @@ func (r *row) couponProducts(cart bool) {
 		switch list := r.theirs(column); {
 		case neutral(list):
 		case to == nothing || couponType(r) == "smart_coupon":
-			r.lose(column, "the products that it is for, or not for")
+			r.lose(column, "the products it applies to or excludes")
 		default:
 			r.out[to] = strings.Join(strings.FieldsFunc(list, func(c rune) bool { return strings.ContainsRune("|,; []'\"", c) }), "|")
 			if to == applicableTo {

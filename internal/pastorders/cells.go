@@ -29,7 +29,7 @@ func (r *row) money(o *Order, what field, cell string) int64 {
 	}
 	amount, wrong := major(text, o.Currency)
 	if wrong == "" && coupon.CheckAmount(amount) != nil {
-		wrong = "is outside what an amount may be"
+		wrong = "is outside the allowed range for amounts"
 	}
 	if wrong != "" {
 		r.wrong(o, what, cell, ", which "+wrong)
@@ -62,7 +62,7 @@ func (r *row) count(o *Order, what field, cell string) int64 {
 	}
 	n, err := strconv.ParseInt(cell, 10, 64)
 	if err != nil || coupon.CheckAmount(n) != nil {
-		r.wrong(o, what, cell, ", and has to be a whole number, as the export has it: 1250 for 12.50")
+		r.wrong(o, what, cell, ", but must be a whole number in minor units: 1250 for 12.50")
 		return 0
 	}
 	return n
@@ -75,7 +75,7 @@ const unitsMax = 9_000
 func (r *row) units(o *Order, what field, cell string) (n int64, whole bool) {
 	if cell = strings.Replace(spelling.ASCII(cell), ",", ".", 1); !decimal.MatchString(cell) {
 		if _, err := strconv.ParseFloat(cell, 64); err != nil {
-			r.wrong(o, what, cell, ", which is no quantity")
+			r.wrong(o, what, cell, ", which is not a quantity")
 		}
 		return 1, false
 	}
@@ -113,7 +113,7 @@ func (r *row) date(o *Order) wire.Time {
 		times, _ = wire.ParseDates([]string{cell, r.witness}, r.options.Zone)
 	}
 	if times[0] == 0 {
-		r.wrong(o, placed, cell, ", and has to be a date like 2026-03-01 09:00:00")
+		r.wrong(o, placed, cell, ", but must be a date like 2026-03-01 09:00:00")
 	}
 	return times[0]
 }

@@ -16,9 +16,9 @@ func AddCustomers(w io.Writer, orders, customers *table.Table) error {
 	id, source, named := find(customers.Header(), "id"), find(customers.Header(), "source_id"), find(orders.Header(), "customer_id")
 	switch {
 	case len(id) == 0 || len(source) == 0:
-		return refuse("The file of customers needs the columns id and source_id")
+		return refuse("The customer file needs the columns id and source_id")
 	case len(named) == 0:
-		return refuse("The file of orders needs the column customer_id")
+		return refuse("The order file needs the column customer_id")
 	}
 	sources := map[string]string{}
 	err := eachWhole(customers, func(cells []string) error {
@@ -26,7 +26,7 @@ func AddCustomers(w io.Writer, orders, customers *table.Table) error {
 		return nil
 	})
 	if err != nil {
-		return fmt.Errorf("the file of customers: %w", err)
+		return fmt.Errorf("customer file: %w", err)
 	}
 	out := csv.NewWriter(w)
 	if err := out.Write(append([]string{added[sourceID][0]}, orders.Header()...)); err != nil {

@@ -62,32 +62,32 @@ var added = map[field][]string{number: {"order_source_id"}, sourceID: {"customer
 var magentoStates = map[string]state{"closed": {status: wire.OrderPaid, refunded: true}}
 
 var formats = [...]format{
-	{title: "the orders of Shopify", proof: []string{"Name", "Financial Status", "Total"}, columns: map[field][]string{
+	{title: "Shopify orders", proof: []string{"Name", "Financial Status", "Total"}, columns: map[field][]string{
 		number: {"Name"}, placed: {"Created at"}, status: {"Financial Status"}, cancelled: {"Cancelled at"}, currency: {"Currency"},
 		total: {"Total"}, discount: {"Discount Amount"}, refunded: {"Refunded Amount"}, email: {"Email"}, phone: {"Phone"}, code: {"Discount Code"},
 		itemID: {"Lineitem sku"}, itemName: {"Lineitem name"}, quantity: {"Lineitem quantity"}, price: {"Lineitem price"},
-	}, lacks: "the file does not say which gift card has paid"},
-	{title: "the orders of WooCommerce", proof: []string{"order_date", "order_total"}, columns: map[field][]string{
+	}, lacks: "the file does not show which gift card paid"},
+	{title: "WooCommerce orders", proof: []string{"order_date", "order_total"}, columns: map[field][]string{
 		number: {"order_number", "order_id"}, placed: {"order_date"}, status: {"status"}, currency: {"order_currency"},
 		total: {"order_total"}, discount: {"discount_total"}, email: {"billing_email", "customer_email"}, phone: {"billing_phone"},
 		couponList: {"coupon_items"}, refundList: {"refund_items"}, lineList: {"line_item_#"},
 	}},
-	{title: "the table of orders of Magento", proof: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, columns: map[field][]string{
+	{title: "Magento's order table", proof: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, columns: map[field][]string{
 		number: {"increment_id"}, placed: {"created_at"}, status: {"state", "status"}, currency: {"order_currency_code"},
 		total: {"grand_total"}, discount: {"discount_amount"}, refunded: {"total_refunded"}, email: {"customer_email"}, code: {"coupon_code"},
 		itemID: {"sku"}, itemName: {"name"}, quantity: {"qty_ordered"}, lineTotal: {"row_total"},
 	}},
-	{title: "the grid of orders of Magento", proof: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, columns: map[field][]string{
+	{title: "Magento's order grid", proof: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, columns: map[field][]string{
 		number: {"ID"}, placed: {"Purchase Date"}, status: {"Status"}, total: {"Grand Total (Base)"}, refunded: {"Total Refunded"}, email: {"Customer Email"},
 	}},
-	{title: "the payments of Stripe", proof: []string{"id", "Amount", "Amount Refunded"}, utc: true, states: map[string]state{"canceled": {}}, columns: map[field][]string{
+	{title: "Stripe payments", proof: []string{"id", "Amount", "Amount Refunded"}, utc: true, states: map[string]state{"canceled": {}}, columns: map[field][]string{
 		number: {"id"}, placed: {"Created date (UTC)", "Created (UTC)", "Created"}, status: {"Status"}, currency: {"Currency"},
 		total: {"Amount"}, refunded: {"Amount Refunded"}, email: {"Customer Email"},
 	}},
-	{title: "the redemptions of Voucherify", proof: []string{"id", "date", "voucher_code", "result"}, minor: true, utc: true, columns: map[field][]string{
+	{title: "Voucherify redemptions", proof: []string{"id", "date", "voucher_code", "result"}, minor: true, utc: true, columns: map[field][]string{
 		number: {"id"}, placed: {"date"}, status: {"result"}, object: {"object"}, gross: {"order_amount"}, credits: {"gift_amount"}, points: {"loyalty_points"},
-	}, lacks: "the file names no orders, and does not say what a discount took off: each redemption becomes an order under its own id"},
-	{title: "the orders of Voucherify", proof: []string{"id", "status", "amount", "created_at"}, minor: true, utc: true, columns: map[field][]string{
+	}, lacks: "the file has no order IDs or discount amounts: each redemption becomes an order with the redemption's ID"},
+	{title: "Voucherify orders", proof: []string{"id", "status", "amount", "created_at"}, minor: true, utc: true, columns: map[field][]string{
 		number: {"source_id", "id"}, placed: {"created_at"}, status: {"status"}, gross: {"amount"}, discount: {"total_discount_amount"},
 		currency: {"currency"}, // of an export of ours
 	}},

@@ -36,7 +36,7 @@ func (o *Order) addCode(c Code) {
 	} else if len(o.Codes) < coupon.RedeemablesMax {
 		o.Codes = append(o.Codes, c)
 	} else {
-		o.fail(o.Line, "the order has more codes than one can have here")
+		o.fail(o.Line, "the order has too many codes")
 	}
 }
 

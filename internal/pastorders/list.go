@@ -77,7 +77,7 @@ func (f *File) beList() error {
 		for i := range formats {
 			known = append(known, fmt.Sprintf("%s (%s)", formats[i].title, strings.Join(formats[i].proof, ", ")))
 		}
-		return refuse("The header is of no export that is known, and for another list of orders it lacks columns: call them %s. Known, by these columns, are %s",
+		return refuse("The header matches no known export format. For a generic order file, add the columns %s. Known formats and their columns: %s",
 			strings.Join(missing, ", "), strings.Join(known, "; "))
 	}
 	for _, at := range slices.Concat(f.places[total], f.places[gross]) {
@@ -86,7 +86,7 @@ func (f *File) beList() error {
 		if _, err := coupon.ParseCurrency(wire.CurrencyOf(unit)); err == nil {
 			f.options.Currency = wire.CurrencyOf(unit)
 		} else if _, wrong := wire.MajorAmount("1 "+unit, f.options.Currency); wrong != "" {
-			return refuse("%s is not in %s, and may be in several other currencies: write the code of one there, such as USD", f.header[at], f.options.Currency)
+			return refuse("%s is not in %s and its currency is ambiguous: use a currency code, such as USD", f.header[at], f.options.Currency)
 		}
 	}
 	return nil
@@ -104,7 +104,7 @@ func (r *row) noteUnit() {
 			r.unitTold, r.unitOpen, r.doubts = true, "", nil
 		case r.unitOpen == "" && in.Exponent() > 0 && strings.Trim(cell, "0") != "" && strings.Trim(cell, spelling.Digits) == "":
 			name := r.header[r.places[what][0]]
-			r.unitOpen = fmt.Sprintf("%s is %q in line %d, and no row tells in which unit money is: call the column %q or %q",
+			r.unitOpen = fmt.Sprintf("%s is %q in line %d, and the unit of amounts is ambiguous: rename the column to %q or %q",
 				name, cell, r.line, name+" ("+in.String()+")", name+" (cents)")
 			if major, wrong := wire.MajorAmount(cell, in.String()); wrong == "" {
 				minor, _ := strconv.ParseInt(cell, 10, 64) // digits, and no more than an amount has
@@ -122,7 +122,7 @@ func (r *row) agrees(o *Order) {
 		case r.line == o.Line:
 			o.said[i] = cell
 		case cell != "" && cell != o.said[i]:
-			r.wrong(o, what, cell, fmt.Sprintf(", and %q in the first row of the order, which has to say it for all of them", o.said[i]))
+			r.wrong(o, what, cell, fmt.Sprintf(", but %q in the order's first row, which applies to all its rows", o.said[i]))
 		}
 	}
 }
@@ -140,7 +140,7 @@ func (f *File) listNotes() (notes []string) {
 		unread[places[0]] = ""
 	}
 	if unread = slices.DeleteFunc(unread, func(name string) bool { return name == "" }); len(unread) > 0 {
-		notes = append(notes, "columns that are not read: "+strings.Join(unread, ", "))
+		notes = append(notes, "ignored columns: "+strings.Join(unread, ", "))
 	}
 	return notes
 }

@@ -16,8 +16,8 @@ Lfd. Nr.;Bestellnr.;Datum;E-Mail;Gutscheincode;Rabatt;Gesamt;Status;Filiale
 3;B-3;14.04.2025;bob@x.example;;;20,00;teilweise erstattet;Ulm
 4;B-4;14.04.2025;bob@x.example;;;20,00;closed;Ulm
 `, "B-1 2025-04-02T23:00 PAID ann@x.example 123950-500 EUR {TEE 500 false 0}", "B-2 2025-03-12T23:00 CANCELED bob@x.example 2000-0 EUR",
-		"B-3 2025-04-13T23:00 PAID bob@x.example 2000-0 EUR unclear", `B-4 line 6: Status is "closed", which is no status…`)
-	if !strings.Contains(notes, "columns that are not read: Lfd. Nr., Filiale") {
+		"B-3 2025-04-13T23:00 PAID bob@x.example 2000-0 EUR unclear", `B-4 line 6: Status is "closed", which is not a known status…`)
+	if !strings.Contains(notes, "ignored columns: Lfd. Nr., Filiale") {
 		t.Error(notes)
 	}
 	reads(t, `N° de commande,Date,Code client,Code promo,Remise,Montant (CHF),Code produit,Quantité,Prix,Payé,Remboursé
@@ -31,7 +31,7 @@ Lfd. Nr.;Bestellnr.;Datum;E-Mail;Gutscheincode;Rabatt;Gesamt;Status;Filiale
 	reads(t, "No,Order no,Date,Customer,Total,Cancelled,Discount %\n1,A,2025-03-01,ann@x.example,5.00,no,10\n2,B,2025-03-01,Bob,5.00,x,\n",
 		"A 2025-02-28T23:00 PAID ann@x.example 500-0 EUR", "B 2025-02-28T23:00 CANCELED  500-0 EUR")
 	reads(t, "Receipt,Date,Email,Coupon,Discount\n1,2025-03-01,ann@x.example,TEA,1.00\n", "1 2025-02-28T23:00 PAID ann@x.example 100-100 EUR unclear {TEA 100 false 0}")
-	reads(t, "Order,Day,Total\n1,2025-03-01,5.00\n", "The header is of no export that is known, and for another list of orders it lacks columns: call them Email or Customer number.…")
+	reads(t, "Order,Day,Total\n1,2025-03-01,5.00\n", "The header matches no known export format. For a generic order file, add the columns Email or Customer number.…")
 }
 
 // Without this a return refunds a hundred times what was paid, or an order has the amount of its first line.
@@ -41,14 +41,14 @@ func TestWhatAListLeavesOpenIsNotGuessed(t *testing.T) {
 		reads(t, "Order,Date,Email,"+total+"\n"+strings.ReplaceAll(rows, " ", ",2025-03-01T09:00:00Z,a@x.example,")+"\n", want...)
 	}
 	const paid = " 2025-03-01T09:00 PAID a@x.example "
-	f("Total", "1 1250", `Total is "1250" in line 2, and no row tells in which unit money is: call the column "Total (EUR)" or "Total (cents)"`)
+	f("Total", "1 1250", `Total is "1250" in line 2, and the unit of amounts is ambiguous: rename the column to "Total (EUR)" or "Total (cents)"`)
 	f("Total (EUR)", "1 1250", "1"+paid+"125000-0 EUR")
 	f("Total (cents)", "1 1250", "1"+paid+"1250-0 EUR")
 	f("Total", "1 12\n2 7.5", "1"+paid+"1200-0 EUR", "2"+paid+"750-0 EUR")
 	f("Total,Currency", "1 1250,JPY", "1"+paid+"1250-0 JPY")
 	f("Total ($)", "1 5.00", "Total ($) is not in EUR…")
-	f("Total", "1 5.00\n1 7.00", `1 line 3: Total is "7.00", and "5.00" in the first row…`)
-	f("Total", "1.23457E+11 5.00", `1.23457E+11 line 2: Order is "1.23457E+11", which a spreadsheet has shortened…`)
+	f("Total", "1 5.00\n1 7.00", `1 line 3: Total is "7.00", but "5.00" in the order's first row…`)
+	f("Total", "1.23457E+11 5.00", `1.23457E+11 line 2: Order is "1.23457E+11", which was truncated by a spreadsheet…`)
 	const ours = "source_id,created_at,customer.email,amount,total_discount_amount\n1,2025-03-01T09:00:00Z,a@x.example,"
 	reads(t, ours+"50.00,5.00\n", "1"+paid+"5000-500 EUR")
 	reads(t, ours+"5000,500\n", `amount is "5000" in line 2…`)

@@ -71,15 +71,15 @@ func (r *row) begin(o *Order) bool {
 	is, known := r.state()
 	switch {
 	case !known && r.get(status) == "":
-		r.wrong(o, status, "", ". If the row is another line of an order, the rows of that have to stand together")
+		r.wrong(o, status, "", ". If the row is another item of an order, keep that order's rows together")
 		return true
 	case !known:
-		r.wrong(o, status, r.get(status), ", which is no status that is known: write paid, pending or cancelled in its place")
+		r.wrong(o, status, r.get(status), ", which is not a known status: use paid, pending or cancelled")
 		return true
 	case is.status == "" || r.has(object) && (r.get(code) == "" || r.rollbacks.undoes(r)):
 		return false
 	case wire.Unnamed(o.Number):
-		r.wrong(o, number, o.Number, ", and an order is known by its number")
+		r.wrong(o, number, o.Number, ", but every order needs a number")
 	}
 	for _, what := range [...]field{number, sourceID, phone} {
 		if wrong := heading.NoName("source_id", r.get(what)); wrong != "" {
@@ -93,7 +93,7 @@ func (r *row) begin(o *Order) bool {
 	o.Placed, o.Customer = r.date(o), r.customer()
 	o.Currency = r.currency()
 	if _, err := coupon.ParseCurrency(o.Currency); err != nil {
-		r.wrong(o, currency, r.get(currency), ", which is no currency of ISO 4217")
+		r.wrong(o, currency, r.get(currency), ", which is not an ISO 4217 currency code")
 		return true
 	}
 	r.readMoney(o, is)

@@ -90,17 +90,17 @@ func (f *File) has(some ...field) bool {
 func (f *File) checkHeader() error {
 	for _, what := range [...]field{number, placed, status, object} {
 		if names := f.format.columns[what]; len(names) > 0 && !f.has(what) {
-			return refuse("The file has %s, but no column %s: export that, too", f.format.title, names[0])
+			return refuse("The file has %s, but no column %s: include it in the export", f.format.title, names[0])
 		}
 	}
 	if f.has(sourceID, email, phone) {
 		return nil
 	}
 	if names := f.format.columns[email]; len(names) > 0 {
-		return refuse("The file has %s, but names no customers: export %s, too, or add a column customer_source_id", f.format.title, names[0])
+		return refuse("The file has %s, but no customers: include %s in the export, or add a column customer_source_id", f.format.title, names[0])
 	}
-	return refuse("The file has %s, but no column customer_source_id, and nobody here knows the ids that Voucherify has for customers. "+
-		"Of redemptions export it, too. To orders `scrip history import --customers` adds it", f.format.title)
+	return refuse("The file has %s, but no column customer_source_id, and Voucherify's internal customer IDs cannot "+
+		"be matched. For redemptions, include it in the export. For orders, use `scrip history import --customers`", f.format.title)
 }
 
 // row is the cells of one line.
@@ -180,7 +180,7 @@ func (f *File) study() error {
 			days.Ways = slices.DeleteFunc(days.Ways, func(way wire.ImportChoice) bool { return witnesses[way.Means] == "" })
 			f.doubts = append(f.doubts, *days)
 		}
-		return refuse("%s, and no other date of the file tells which number is the month: say dates=dmy or dates=mdy", unclear)
+		return refuse("%s, and the date format is ambiguous: set dates=dmy or dates=mdy", unclear)
 	}
 	if err == nil && f.unitOpen != "" {
 		return refuse("%s", f.unitOpen)
@@ -244,13 +244,13 @@ func (f *File) counted(left, nobodys int) []string {
 		notes = append(notes, f.listNotes()...)
 	}
 	if !f.has(code, couponList) {
-		notes = append(notes, "the file names no codes: its orders count for their customers, and for no code")
+		notes = append(notes, "the file has no codes: its orders count only toward customer history")
 	}
 	if left > 0 {
-		notes = append(notes, fmt.Sprintf("rows left out, since they failed, were drafts, were rolled back or are of no code: %d", left))
+		notes = append(notes, fmt.Sprintf("rows skipped (failed, draft, rolled back or without a code): %d", left))
 	}
 	if nobodys > 0 {
-		notes = append(notes, fmt.Sprintf("orders that name no customer, and count for nobody: %d", nobodys))
+		notes = append(notes, fmt.Sprintf("orders without a customer: %d", nobodys))
 	}
 	return notes
 }

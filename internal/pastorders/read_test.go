@@ -80,7 +80,7 @@ func TestShopify(t *testing.T) {
 		"#2 2025-03-02T00:00 PAID +4915112345678 1200-200 JPY refunded 300 [1 C Cup 1200] {A 200 false 0} {B 0 false 0}",
 		"#3 2025-03-03T09:00 CANCELED bob@x.example 500-0 USD [1 C Cup 500]",
 		"#4 2025-03-03T09:00 CREATED  500-0 USD")
-	if !strings.Contains(notes, "count for nobody: 1") {
+	if !strings.Contains(notes, "without a customer: 1") {
 		t.Error(notes)
 	}
 }
@@ -94,7 +94,7 @@ func TestWooCommerce(t *testing.T) {
 `, "1007 2025-03-01T08:00 PAID ann@x.example 5491-601 EUR [2 11 Tea 5000] {tea 500 false 0} {cup 101 false 0} {GC-1 1300 true 0}",
 		"1008 2025-03-01T08:00 PAID bob@x.example 2000-0 EUR refunded 550 [1 CH Cheese 2000]",
 		"10 2025-03-01T08:00 PAID bob@x.example 2000-0 EUR refunded 2000")
-	if !strings.Contains(notes, "of no code: 1") {
+	if !strings.Contains(notes, "without a code): 1") {
 		t.Error(notes)
 	}
 }
@@ -139,7 +139,7 @@ r_p,redemption,2025-03-01T09:00:00.000Z,CLUB,bob,,,12,SUCCESS
 		"r_p 2025-03-01T09:00 PAID bob 0-0 EUR unclear {CLUB 0 false 12}")
 
 	const orders = "id,source_id,created_at,status,amount,total_discount_amount,customer_id\nord_1,8638,2025-03-01T09:00:00.000Z,FULFILLED,7700,600,cust_a\nord_2,,2025-03-01T09:00:00.000Z,PAID,12.50,,\n"
-	reads(t, orders, "The file has the orders of Voucherify, but no column customer_source_id…")
+	reads(t, orders, "The file has Voucherify orders, but no column customer_source_id…")
 	all, err := opened(orders)
 	customers, err2 := opened("id,name,source_id\ncust_a,Ann,ann\ncust_b,Bob\n")
 	var joined strings.Builder
@@ -149,7 +149,7 @@ r_p,redemption,2025-03-01T09:00:00.000Z,CLUB,bob,,,12,SUCCESS
 	if err != nil {
 		t.Fatal(err)
 	}
-	reads(t, joined.String(), "8638 2025-03-01T09:00 FULFILLED ann 7700-600 EUR", `ord_2 line 3: amount is "12.50", and has to be a whole number…`)
+	reads(t, joined.String(), "8638 2025-03-01T09:00 FULFILLED ann 7700-600 EUR", `ord_2 line 3: amount is "12.50", but must be a whole number…`)
 }
 
 // Without it an order that cannot be read is guessed, is left out in silence, or takes the others with it.
@@ -159,8 +159,8 @@ func TestWhatCannotBeReadIsNamed(t *testing.T) {
 		t.Helper()
 		reads(t, shopify+rows+"#9,a@x.example,paid,EUR,5.00,,"+rest, want, "#9 2025…")
 	}
-	f("#1,a@x.example,lost,EUR,5.00,,"+rest, `#1 line 2: Financial Status is "lost", which is no status…`)
-	f("#1,a@x.example,,,,,"+rest, `#1 line 2: Financial Status is empty. If the row is another line…`)
+	f("#1,a@x.example,lost,EUR,5.00,,"+rest, `#1 line 2: Financial Status is "lost", which is not a known status…`)
+	f("#1,a@x.example,,,,,"+rest, `#1 line 2: Financial Status is empty. If the row is another item…`)
 	f("#1,a@x.example,paid,EUR,,,"+rest, `#1 line 2: Total is empty`)
 	f("#1,a@x.example,paid,EUR,-5.00,,"+rest, `#1 line 2: Total is "-5.00", which…`)
 	f("#1,a@x.example,paid,EUR,999999999999999,,"+rest, `#1 line 2: Total is "999999999999999", which is outside…`)
@@ -170,16 +170,16 @@ func TestWhatCannotBeReadIsNamed(t *testing.T) {
 	f("#1,a@x.example,paid,EUR,5.00,,"+rest+"#1,,,,,,,,many,Cup,5.00,C,,,\n", `#1 line 3: Lineitem quantity is "many"…`)
 	f("#1,a@x.example,paid,EUR,5.00,,"+rest+"#1,,,,,,,,1,Cup, blue,5.00,C,,,x\n", `#1 line 3: has more cells than the header`)
 	f("#1,a@x.example,paid,EUR,5.00,,"+rest+strings.Repeat("#1,,,,,,"+rest, coupon.OrderItemsMax+1), `#1 2025-03-01T09:00 PAID a@x.example 500-0 EUR`)
-	reads(t, "Code,Value\nA,5\n", "The header is of no export that is known…")
-	reads(t, "Name,Email,Financial Status,Total\n#1,a@x.example,paid,5\n", "The file has the orders of Shopify, but no column Created at…")
-	reads(t, "Name,Created at,Financial Status,Total\n#1,2025-03-01,paid,5\n", "The file has the orders of Shopify, but names no customers…")
+	reads(t, "Code,Value\nA,5\n", "The header matches no known export format…")
+	reads(t, "Name,Email,Financial Status,Total\n#1,a@x.example,paid,5\n", "The file has Shopify orders, but no column Created at…")
+	reads(t, "Name,Created at,Financial Status,Total\n#1,2025-03-01,paid,5\n", "The file has Shopify orders, but no customers…")
 }
 
 // Without it a file that a spreadsheet has saved has days and months mixed up.
 func TestWhichNumberIsTheMonth(t *testing.T) {
 	const file = "Name,Email,Financial Status,Total,Created at\n#1,a@x.example,paid,5,03/04/2025 10:00\n"
-	reads(t, file, `"03/04/2025 10:00" may be two days, and no other date…`)
-	reads(t, file+"#2,a@x.example,paid,5,2025-04-13 10:00\n", `"03/04/2025 10:00" may be two days, and no other date…`)
+	reads(t, file, `"03/04/2025 10:00" is an ambiguous date, and the date format…`)
+	reads(t, file+"#2,a@x.example,paid,5,2025-04-13 10:00\n", `"03/04/2025 10:00" is an ambiguous date, and the date format…`)
 	reads(t, file+"#2,a@x.example,paid,5,13/04/2025 10:00\n", "#1 2025-04-03T09:00…", "#2 2025-04-13T09:00…")
 	reads(t, file+"#2,a@x.example,paid,5,04/13/2025 10:00\n", "#1 2025-03-04T09:00…", "#2 2025-04-13T09:00…")
 	for dates, want := range map[string]string{"dmy": "#1 2025-04-03", "mdy": "#1 2025-03-04"} {

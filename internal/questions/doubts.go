@@ -101,39 +101,39 @@ func gapText(d *wire.Doubt) string {
 	case d.Kind == wire.QuestionKind:
 		return fmt.Sprintf("%s: %s in %s. What are these codes?", d.Column, d.Cell, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionBalance:
-		return fmt.Sprintf("%s: empty in %s. What do these cards have left?", d.Column, counted(d.Rows, "row"))
+		return fmt.Sprintf("%s: empty in %s. What is the balance of these cards?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionGives:
-		return fmt.Sprintf("%s: nothing says what it is in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
+		return fmt.Sprintf("%s: no type or unit in %s. What kind of value is it?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionLimited:
-		return fmt.Sprintf("%s: money beside a limit of uses in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
+		return fmt.Sprintf("%s: an amount with a usage limit in %s. What kind of value is it?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionMinus:
-		return fmt.Sprintf("%s: below zero in %s. What do these cards have left?", d.Column, counted(d.Rows, "row"))
+		return fmt.Sprintf("%s: negative in %s. What is the balance of these cards?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionZero:
 		return fmt.Sprintf("%s: 0 in %s. How often can these codes be used?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionTwice:
-		return fmt.Sprintf("Codes that stand in several rows which differ: %d. Which row holds?", d.Rows)
+		return fmt.Sprintf("Codes with conflicting rows: %d. Which row should be imported?", d.Rows)
 	case d.Column != "":
-		return fmt.Sprintf("%s: no limit stands beside %s. How often can these codes be used?", d.Column, counted(d.Rows, "discount"))
+		return fmt.Sprintf("%s: no limit is given for %s. How often can these codes be used?", d.Column, counted(d.Rows, "discount"))
 	}
-	return fmt.Sprintf("No column is known to limit %s. How often can these codes be used?", counted(d.Rows, "discount"))
+	return fmt.Sprintf("The file gives no limit for %s. How often can these codes be used?", counted(d.Rows, "discount"))
 }
 
 // gapMeans say what follows from its answers.
 var gapMeans = map[string]string{
-	wire.MeansFull:      "what they had at first, less what the list says was spent",
+	wire.MeansFull:      "the initial balance minus the amount spent",
 	wire.MeansSpent:     "nothing",
-	wire.MeansOwed:      "this amount: the minus or the brackets say that the shop owes it",
-	wire.MeansSkip:      "leave these codes out",
-	wire.MeansAmount:    "they are no cards, but money off an order, unless their row calls them cards",
-	wire.MeansOnce:      "once: the first order uses a code up",
-	wire.MeansUnlimited: "without a limit, by anybody, until they end, however often they were used. Those whose status says used stay so",
-	wire.MeansOnceEach:  "once by each customer. Uses before the import count for nobody",
-	wire.MeansUsedUp:    "no more: a discount is used up. A card keeps its balance",
-	wire.MeansCard:      "money on a gift card: what an order leaves stays on it",
-	wire.MeansDiscount:  "money off an order: what an order leaves is gone",
-	wire.MeansPercent:   "per cent off an order, unless a currency stands there",
+	wire.MeansOwed:      "this amount: the minus sign or parentheses mark a liability",
+	wire.MeansSkip:      "skip these codes",
+	wire.MeansAmount:    "they are amount-off discounts, unless the row marks them as cards",
+	wire.MeansOnce:      "once: each code is single-use",
+	wire.MeansUnlimited: "unlimited, by anyone, until they expire. Codes marked as used remain used",
+	wire.MeansOnceEach:  "once per customer. Uses before the import are not counted",
+	wire.MeansUsedUp:    "no uses remain for discounts. Cards keep their balance",
+	wire.MeansCard:      "a gift card balance: any unused amount stays on the card",
+	wire.MeansDiscount:  "an amount off the order: any unused amount is lost",
+	wire.MeansPercent:   "a percentage off the order, unless the cell has a currency",
 	wire.MeansFirst:     "the first",
-	wire.MeansLast:      "the last, as where a row is added for each visit",
+	wire.MeansLast:      "the last, for files that add a row per visit",
 }
 
 // Remark returns what the remarks of a row say; "" for nothing.

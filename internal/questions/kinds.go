@@ -10,14 +10,14 @@ import (
 
 // kindMeans say what the codes are that a list calls by a word of its own.
 var kindMeans = map[string]string{
-	wire.MeansCard:       "gift cards: what an order leaves stays on them",
-	wire.MeansDiscount:   "discounts, in per cent or in money, as their cells say",
-	wire.MeansPercent:    "per cent off an order",
-	wire.MeansAmount:     "money off an order: what an order leaves is gone",
+	wire.MeansCard:       "gift cards: any unused amount stays on the card",
+	wire.MeansDiscount:   "discounts: a percentage or an amount, depending on the cell",
+	wire.MeansPercent:    "a percentage off the order",
+	wire.MeansAmount:     "an amount off the order: any unused amount is lost",
 	wire.MeansFixedPrice: "a fixed price: the whole order costs this amount",
 	wire.MeansShipping:   "free shipping",
-	wire.MeansNote:       "the word tells nothing: the other cells decide",
-	wire.MeansSkip:       "leave these codes out",
+	wire.MeansNote:       "ignore this value and use the other columns",
+	wire.MeansSkip:       "skip these codes",
 }
 
 // putKind asks what the codes are that have one word. The answer holds for each list with that column and that word (Q3).

@@ -105,7 +105,7 @@ func refusedColumns(rows [][]string, how wire.ImportReading) string {
 	}
 	_, _, unclear := codes.Understood()
 	return strings.Join(slices.DeleteFunc(unclear, func(why string) bool {
-		return !strings.Contains(why, "--drop") && !strings.Contains(why, "name is not known")
+		return !strings.Contains(why, "--drop") && !strings.Contains(why, "unrecognized column")
 	}), "\n")
 }
 

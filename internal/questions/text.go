@@ -21,36 +21,36 @@ func (c *column) samples() []*value {
 
 // remarksMeans say what becomes of the codes with a remark.
 var remarksMeans = map[string]string{
-	wire.MeansNote:  "they are only notes, but for the rows that I correct",
-	wire.MeansEmpty: "bring these codes in switched off, so that I can look at them",
-	wire.MeansSkip:  "leave these codes out",
+	wire.MeansNote:  "treat them as notes, except in rows that I correct",
+	wire.MeansEmpty: "import these codes as disabled, so that I can review them",
+	wire.MeansSkip:  "skip these codes",
 }
 
 // fields say what a column is that an answer makes one of the docs.
 var fields = map[string]string{
-	"code": "the code", "source_id": "what each row is known by", "name": "the name", "email": "the e-mail address", "phone": "the phone", "price": "the price", "product_id": "the product of a SKU",
-	"created_at": "the date of an order", "total_amount": "what was paid", "customer.source_id": "what your shop knows the customer by", "customer.email": "the customer's e-mail address",
-	"expiration_date": "the last day on which a code works", "start_date": "the first day on which a code works",
-	"gift_balance": "the money that a card has left", "gift_amount": "the money that a card had at first", "redeemed_amount": "the money that was spent of a card",
-	"loyalty_balance": "the points that a card has left", wire.MeansPercent: "per cent off", wire.MeansAmount: "money off", "value": "what a code gives, in per cent or in money",
-	"validity_day_of_week": "the days of the week on which a code works", "validity_hours": "the hours at which a code works",
-	"redemption_quantity": "how often a code can be used", "redemption_per_customer": "how often each customer can use it",
-	"redeemed_quantity": "how often it was used", "uses_left": "how often it still can be used",
-	"single_use": "yes means that a code can be used once", "once_per_customer": "yes means once for each customer", "first_order": "yes means for a customer's first order",
-	"minimum_order_amount": "the least that an order must cost", "maximum_order_amount": "the most that an order may cost", "discount_amount_limit": "the most that a code takes off",
-	"applicable_to": "the products that a code is for, by the ids that orders have",
-	"collections":   "the category or collection of products that a code is for",
-	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
-	"voucher_type": "the kind of a code: a gift card or a discount, per cent or money",
-	"spent":        "what was used: money of a card, uses of a discount",
-	"combinable":   "no means that a discount goes with no other", "exclusive": "yes means that a discount goes with no other",
-	wire.MeansAddressed: "all, and a discount with an e-mail address there only by that address. Cards are for whoever has them",
-	"status":            "whether a code works, in words like active, used or expired",
-	wire.MeansPIN:       "yes: the card asks for it",
+	"code": "the code", "source_id": "the unique ID of each row", "name": "the name", "email": "the email address", "phone": "the phone number", "price": "the price", "product_id": "the product of a SKU",
+	"created_at": "the order date", "total_amount": "the amount paid", "customer.source_id": "the customer ID in your shop", "customer.email": "the customer's email address",
+	"expiration_date": "the expiration date (last valid day)", "start_date": "the start date (first valid day)",
+	"gift_balance": "the remaining card balance", "gift_amount": "the initial card balance", "redeemed_amount": "the amount spent from the card",
+	"loyalty_balance": "the points balance", wire.MeansPercent: "a percentage off", wire.MeansAmount: "an amount off", "value": "the discount value, as a percentage or an amount",
+	"validity_day_of_week": "the valid days of the week", "validity_hours": "the valid hours",
+	"redemption_quantity": "the total usage limit", "redemption_per_customer": "the per-customer usage limit",
+	"redeemed_quantity": "the usage count", "uses_left": "the remaining uses",
+	"single_use": "yes means single-use", "once_per_customer": "yes means once per customer", "first_order": "yes means first order only",
+	"minimum_order_amount": "the minimum order amount", "maximum_order_amount": "the maximum order amount", "discount_amount_limit": "the maximum discount",
+	"applicable_to": "the eligible products, by the IDs used in orders",
+	"collections":   "the eligible product category or collection",
+	wire.MeansOnce:  "once", wire.MeansUnlimited: "unlimited, as is usual in exports",
+	"voucher_type": "the code type: gift card, percentage off or amount off",
+	"spent":        "past usage: the amount spent for cards, the usage count for discounts",
+	"combinable":   "no means it cannot be combined with other discounts", "exclusive": "yes means it cannot be combined with other discounts",
+	wire.MeansAddressed: "all; a discount with an email address is restricted to that address. Cards are unrestricted",
+	"status":            "the status, such as active, used or expired",
+	wire.MeansPIN:       "yes: require it to use the card",
 	"holder_email":      holder, "holder_phone": holder, "holder_source_id": holder,
 }
 
-const holder = "all, and a code with a name only by who is named. An order must name the customer just so"
+const holder = "all; if a row has a customer, only this customer can use the code. Orders must use the same identifier"
 
 // Questions returns those that are open, and those that have an answer.
 func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
@@ -129,7 +129,7 @@ func (q *question) shown() (all []wire.ImportValue) {
 func (q *question) text() string {
 	c, redeemed := q.of, "Which of these can be redeemed?"
 	if q.kind != wire.QuestionState || q.offers("spent") || q.offers("collections") || q.offers("voucher_type") {
-		redeemed = "Does it say which codes work, or something else?"
+		redeemed = "Is this the status of the codes, or something else?"
 	}
 	if q.doubt != nil && q.doubt.Rows > 0 {
 		return gapText(q.doubt)
@@ -137,19 +137,19 @@ func (q *question) text() string {
 	switch q.kind {
 	case wire.QuestionColumn:
 		if q.field == "code" {
-			return "Which column has what the customer shows or types?"
+			return "Which column contains the code that customers enter?"
 		}
 		return "Which column is " + fields[q.field] + "?"
 	case wire.QuestionWorth:
-		return "Which column says what a code is worth? Of several choose one: the others are asked next"
+		return "Which column contains the value of a code? If several do, choose one; the others come next"
 	case wire.QuestionCommon:
-		return "Does one of these columns say what a code is worth or is for, who may use it and how often, or whether it works?"
+		return "Does any of these columns contain a code's value, products, customers, usage limit or status?"
 	case wire.QuestionAmounts:
 		return fmt.Sprintf("%s: how much is %s?", q.doubt.Column, q.doubt.Cell)
 	case wire.QuestionDates:
-		return fmt.Sprintf("%s: which day is %s?", q.doubt.Column, q.doubt.Cell)
+		return fmt.Sprintf("%s: which date is %s?", q.doubt.Column, q.doubt.Cell)
 	case wire.QuestionSecret:
-		return c.header + ": is it a PIN of the card?"
+		return c.header + ": is this the card's PIN?"
 	case wire.QuestionState:
 		var counts []string
 		for _, v := range q.values {
@@ -160,13 +160,13 @@ func (q *question) text() string {
 		}
 		return fmt.Sprintf("%s: %s. %s", c.header, strings.Join(counts, ", "), redeemed)
 	case wire.QuestionRemarks:
-		return fmt.Sprintf("%s: filled in %s. Scrip does not read remarks. What is to become of the codes that have one?", c.header, c.rowsInWords())
+		return fmt.Sprintf("%s: filled in %s. Scrip does not interpret remarks. How should codes with a remark be imported?", c.header, c.rowsInWords())
 	case wire.QuestionType:
-		return c.header + ": it calls some codes gift cards. What is it?"
+		return c.header + ": some values indicate gift cards. What is this column?"
 	case wire.QuestionLimit:
 		return fmt.Sprintf("%s: empty in %s. How often can these codes be used?", c.header, counted(c.empty.rows, "row"))
 	case wire.QuestionDay:
-		return fmt.Sprintf("%s: a day in %s. What is it?", c.header, c.rowsInWords())
+		return fmt.Sprintf("%s: a date in %s. What is it?", c.header, c.rowsInWords())
 	case wire.QuestionNumber:
 		return fmt.Sprintf("%s: a number in %s. What is it?", c.header, c.rowsInWords())
 	}
@@ -215,7 +215,7 @@ func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
 		out.Text += ", " + out.Money
 	}
 	if len(q.values) <= 2 && q.of.field != "status" {
-		out.Text += fmt.Sprintf(". The other %d will be switched off", t.survey.rows-v.rows)
+		out.Text += fmt.Sprintf(". The other %d will be disabled", t.survey.rows-v.rows)
 	}
 	return out
 }
@@ -223,11 +223,11 @@ func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
 func (q *question) answerText(one *choice) string {
 	switch {
 	case one.more && fields[one.Means] == holder:
-		return "whose code it is. An order must name the customer just so"
+		return "only this customer can use it. Orders must use the same identifier"
 	case one.more:
 		return fields[one.Means]
 	case one.Means == "redeemed_quantity" && one.Samples != nil:
-		return "how often it was used, and how often it can be"
+		return "the usage count and the usage limit"
 	case q.kind == wire.QuestionKind:
 		return kindMeans[one.Means]
 	case q.doubt != nil && q.doubt.Rows > 0:
@@ -239,7 +239,7 @@ func (q *question) answerText(one *choice) string {
 	case one.Means == wire.MeansNote:
 		return q.noteText()
 	case one.Means == wire.MeansNothing && q.kind == wire.QuestionSecret:
-		return "leave it out: the code alone pays"
+		return "skip it: the card works without a PIN"
 	case one.Means == wire.MeansNothing:
 		return "none of them"
 	case q.kind == wire.QuestionWorth:
@@ -249,13 +249,13 @@ func (q *question) answerText(one *choice) string {
 	case one.Means == wire.MeansValues && one.works != nil:
 		return one.works.shown()
 	case one.Means == wire.MeansValues && q.of.field == "status":
-		return "none of these: their codes come switched off"
+		return "none of these: import their codes as disabled"
 	case one.Means == wire.MeansValues, one.Means == wire.MeansEmpty && one.works.rows == 0:
-		return "none: the codes are switched off, since it says something that they cannot have here"
+		return "none: disable the codes, because Scrip cannot enforce this restriction"
 	case one.Means == wire.MeansFilled:
-		return "only those where it is filled work"
+		return "only codes with a value here are active"
 	case one.Means == wire.MeansEmpty:
-		return "only those where it is empty work"
+		return "only codes without a value here are active"
 	}
 	return fields[one.Means]
 }
@@ -267,11 +267,11 @@ func (q *question) noteText() string {
 	case q.of.field == "status":
 		return "all of these"
 	case q.offers("expiration_date"):
-		return "only a note: the codes do not end by it"
+		return "only a note, not an expiration date"
 	case q.kind == wire.QuestionDay, q.kind == wire.QuestionNumber, q.kind == wire.QuestionSecret, q.kind == wire.QuestionType:
 		return "only a note"
 	case q.offers("applicable_to"):
-		return "all, and for everything; " + q.of.header + " is only a note"
+		return "all, for any product; " + q.of.header + " is only a note"
 	}
 	return "all; " + q.of.header + " is only a note"
 }

@@ -102,7 +102,7 @@ func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
 	}
 	found, ok := seen.best()
 	if !ok {
-		return nil, refuse("the characters of this file are in an encoding that is not known: save it as CSV UTF-8")
+		return nil, refuse("the file's character encoding is not recognized: save it as CSV UTF-8")
 	}
 	return &found, nil
 }

@@ -188,14 +188,14 @@ func (f *cellFormat) number(value string, days int) (text, bad string) {
 	}
 	x, err := strconv.ParseFloat(value, 64)
 	if err != nil {
-		return "", "is no number"
+		return "", "is not a number"
 	}
 	if x < daysMax && (x > 0 && f.date || x >= 0 && (f.clock || f.elapsed)) {
 		return f.time(x, days), ""
 	}
 	if math.Abs(x) >= 1e15 {
-		return "", fmt.Sprintf("is a number of more than %d digits, of which a spreadsheet keeps no more: "+
-			"format the column as text, and put the original in again", digitsMax)
+		return "", fmt.Sprintf("is a number with more than %d digits, which spreadsheets "+
+			"truncate: format the column as text and re-enter the original value", digitsMax)
 	}
 	if f.percent {
 		x *= 100

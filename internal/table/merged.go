@@ -47,7 +47,7 @@ func (s *sheet) readMerged(header int) error {
 			continue
 		}
 		if len(s.merged) == mergedMax {
-			return refuse("the sheet has more than %d merged cells: part them, and fill each row", mergedMax)
+			return refuse("the sheet has more than %d merged cells: unmerge them and fill in each row", mergedMax)
 		}
 		s.merged = append(s.merged, m)
 	}

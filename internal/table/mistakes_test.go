@@ -24,8 +24,8 @@ func TestCarelessPrograms(t *testing.T) {
 	is("Code,Note,End\n\"A,\"\"b, c\"\",d\"\nB,c,d\n", "Code|Note|End", "A|b, c|d", "B|c|d")
 	// What may be two things stays refused: a quote that may have ended the cell, or a code.
 	is("Code,Note,End\n\"A\",\"5\" wide\",\"c\"\n\"B\",\"say \"a\", b\",\"c\"\n\"C\"D\"\",b,c\nE,f,g\n", "Code|Note|End", "line 2"+open, "line 3"+open, "line 4"+open, "E|f|g")
-	is("Code,Note,End\nA,\"b,c\nB,5\",d\nC,\"x \"y\" z\",d\n", "Code|Note|End", "line 2: a quote is not closed: other rows stand in it; reading went on at the next line",
-		"line 3: a quote in a cell that does not begin with one", "line 4"+open)
+	is("Code,Note,End\nA,\"b,c\nB,5\",d\nC,\"x \"y\" z\",d\n", "Code|Note|End", "line 2: a quote is not closed and spans other rows; resumed at the next line",
+		"line 3: a quote in an unquoted cell", "line 4"+open)
 
 	wide := strings.Repeat(",", 16_000)
 	is("Code,Note"+wide+"\nA,b"+wide+"\n", "Code|Note"+strings.Repeat("|", 254), "A|b"+strings.Repeat("|", 254))
@@ -41,7 +41,7 @@ func TestFilesThatWereCutOff(t *testing.T) {
 			t.Errorf("%q ends with %q, want %q", file, got, last)
 		}
 	}
-	is("Code,Balance,End\nA,50.00,x\nB,12", "line 3: the file ends in the midst of this row")
+	is("Code,Balance,End\nA,50.00,x\nB,12", "line 3: the file ends in the middle of this row")
 	is("Code,Balance,End\nA,50.00,x\nB,12\n", "B|12")
 	is("Code,Balance,End\nA,50.00,x\nB,12,", "B|12|")
 	is("Code,Balance,End\nA,50.00\nB,12", "B|12") // this program leaves out empty cells
@@ -50,7 +50,7 @@ func TestFilesThatWereCutOff(t *testing.T) {
 
 // Without this the names of one row are taken for those of the columns, and what stands below for a code.
 func TestNamesInTwoRows(t *testing.T) {
-	const refused = "the names of the columns stand in two rows"
+	const refused = "the header spans two rows"
 	is := func(text string, isRefused bool) {
 		t.Helper()
 		cells := ""

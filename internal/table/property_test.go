@@ -45,7 +45,7 @@ func TestOlderEncodings(t *testing.T) {
 			t.Errorf("%s: %q, %q", sample.name, rows, notes)
 		}
 	}
-	if rows, _ := read(t, "Code,Note\nA,\x90\x56\x82\xb5\x82\xa2\x82\xa8\x8b\x71\x97\x6c\x82\xcc\x82\xbd\x82\xdf\x82\xcc\x83\x4e\x81\x5b\x83\x7c\x83\x93\x81\x41\x93\x8c\x8b\x9e\n", Options{}); len(rows) != 1 || !strings.Contains(rows[0], "encoding that is not known") {
+	if rows, _ := read(t, "Code,Note\nA,\x90\x56\x82\xb5\x82\xa2\x82\xa8\x8b\x71\x97\x6c\x82\xcc\x82\xbd\x82\xdf\x82\xcc\x83\x4e\x81\x5b\x83\x7c\x83\x93\x81\x41\x93\x8c\x8b\x9e\n", Options{}); len(rows) != 1 || !strings.Contains(rows[0], "encoding is not recognized") {
 		t.Errorf("Shift JIS is read as %q", rows)
 	}
 	if rows, notes := read(t, "Code,Note\nA,é\nB,\xe9\nC,ü\n", Options{}); len(rows) != 4 || !strings.HasPrefix(rows[2], "line 3: not valid UTF-8") || len(notes) > 0 {

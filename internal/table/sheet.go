@@ -126,11 +126,11 @@ func (s *sheet) cell(start *node, at int) (column int, err error) {
 		bad = "has a formula without a result: open the workbook in a spreadsheet and save it again"
 	}
 	if (kind == "" || kind == "n") && at == s.key && bad == "" && s.format(style).date {
-		bad = "is a date, as a spreadsheet makes of MAR-12: format the column as text, and put the original in again"
+		bad = "is a date, probably converted by a spreadsheet from a value like MAR-12: format the column as text and re-enter the original value"
 	}
 	switch s.bytes += len(text); {
 	case at >= csvrows.ColumnsMax:
-		bad = fmt.Sprintf("stands beyond the %d columns that a row may have", csvrows.ColumnsMax)
+		bad = fmt.Sprintf("is beyond the limit of %d columns", csvrows.ColumnsMax)
 	case s.bytes > coupon.CSVLineBytesMax:
 		bad = fmt.Sprintf("makes the row longer than %d bytes", coupon.CSVLineBytesMax)
 	default:
@@ -188,7 +188,7 @@ func (s *sheet) shown(kind, style, value string) (text, bad string) {
 		i, err := strconv.Atoi(value)
 		text, ok := s.book.texts.at(i)
 		if err != nil || !ok {
-			return "", "has a text that the workbook does not have"
+			return "", "refers to a string that is missing from the workbook"
 		}
 		return text, ""
 	case "b":

@@ -81,10 +81,10 @@ func (t *Table) Key(column int) {
 func (t *Table) Notes() []string {
 	notes := slices.Clone(t.notes)
 	if t.again > 0 {
-		notes = append(notes, counted(t.again, "row that repeats the header", "rows that repeat the header")+" left out")
+		notes = append(notes, counted(t.again, "row that repeats the header", "rows that repeat the header")+" skipped")
 	}
 	if s, ok := t.rows.(*sheet); ok && s.hid > 0 {
-		notes = append(notes, counted(s.hid, "row that the sheet hides", "rows that the sheet hides")+" read like the others")
+		notes = append(notes, counted(s.hid, "hidden row", "hidden rows")+" included")
 	}
 	return notes
 }
@@ -137,7 +137,7 @@ func (t *Table) unsure(cells []string) error {
 	}
 	key := cells[t.key]
 	if other := t.in.unsure(key); other != "" {
-		return &RowError{Line: t.Line(), Code: key, Message: fmt.Sprintf("may be %q or %q, since the file does not tell how its letters are written: save it as CSV UTF-8", key, other)}
+		return &RowError{Line: t.Line(), Code: key, Message: fmt.Sprintf("may be %q or %q, because the file's encoding is ambiguous: save it as CSV UTF-8", key, other)}
 	}
 	return nil
 }
@@ -150,7 +150,7 @@ func (t *Table) cutOff(cells []string) error {
 		if t.key >= 0 && t.key < len(cells) {
 			code = cells[t.key]
 		}
-		return &RowError{Line: t.Line(), Code: code, Message: "the file ends in the midst of this row, as if it was cut off: get it again, or write an empty line below if it is whole"}
+		return &RowError{Line: t.Line(), Code: code, Message: "the file ends in the middle of this row and may be truncated: export it again, or add an empty line if it is complete"}
 	case len(cells) < len(t.header):
 		t.full = -1
 	case t.full >= 0:

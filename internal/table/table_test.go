@@ -84,7 +84,7 @@ func TestTexts(t *testing.T) {
 	is("Coupons 2026,,\nExported:,2026-11-23,\n,,\nCode,Note,End\nA,b,c\nB,c,d\nC,d,e\nD,e,f\n", "Code|Note|End", "A|b|c", "B|c|d", "C|d|e", "D|e|f")
 	is("Our \"best\" coupons\nCode;Note;End\nA;b;c\nB;c;d\n", "Code|Note|End", "A|b|c", "B|c|d")
 	is("Title,Status,Method,Used\nA,Active,Code,12\nB,Active,Code,\n", "Title|Status|Method|Used", "A|Active|Code|12", "B|Active|Code|")
-	is("Code,Note\nA,\"b\nB,c\n", "Code|Note", "line 2: a quote is not closed, or one inside a quoted cell is not doubled; reading went on at the next line", "B|c")
+	is("Code,Note\nA,\"b\nB,c\n", "Code|Note", "line 2: a quote is not closed, or one inside a quoted cell is not doubled; resumed at the next line", "B|c")
 	is("", "the file is empty")
 	is("\n\r\n,,\n", "the file is empty")
 }
@@ -93,7 +93,7 @@ func TestTexts(t *testing.T) {
 func TestNotesAndLines(t *testing.T) {
 	file := "Our coupons\n\"of two\nlines\"\nCode,Note\nCode,Note\nA,b\nCode,Note\nB,\"c\n"
 	rows, notes := read(t, file, Options{IsHeader: knownHeader})
-	if want := []string{"2 rows above the header left out", "2 rows that repeat the header left out"}; !slices.Equal(notes, want) {
+	if want := []string{"2 rows above the header skipped", "2 rows that repeat the header skipped"}; !slices.Equal(notes, want) {
 		t.Errorf("notes are %q, want %q", notes, want)
 	}
 	if last := rows[len(rows)-1]; !strings.HasPrefix(last, "line 8: ") {

@@ -65,7 +65,7 @@ func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, er
 		t.notes = append(t.notes, "read as "+enc.name)
 	}
 	if how.above > 0 {
-		t.notes = append(t.notes, counted(how.above, "row", "rows")+" above the header left out")
+		t.notes = append(t.notes, counted(how.above, "row", "rows")+" above the header skipped")
 	}
 	return t, nil
 }
@@ -222,7 +222,7 @@ func inTwoRows(header, below []string) bool {
 }
 
 func twoRows(line int) error {
-	return refuse("the names of the columns stand in two rows, %d and the next: write each name into one cell, and leave one row", line)
+	return refuse("the header spans two rows, %d and the next: combine them into one row with one name per cell", line)
 }
 
 // names reports cells that can be names of columns: none is a number or a date, and none is there twice.

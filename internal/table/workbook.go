@@ -143,11 +143,11 @@ func (w *workbook) elements(name string, yield func(parent string, e *node) erro
 				return err
 			}
 			if open = append(open, string(e.name)); len(open) > depthMax {
-				return damaged(fmt.Errorf("an element stands in more than %d others", depthMax))
+				return damaged(fmt.Errorf("an element is nested more than %d levels deep", depthMax))
 			}
 		case nodeEnd:
 			if open = open[:len(open)-1]; len(open) == 0 {
-				return damaged(errors.New("an element ends that did not begin"))
+				return damaged(errors.New("a closing tag has no opening tag"))
 			}
 		}
 	}
@@ -182,7 +182,7 @@ func (w *workbook) open(o *Options) (*Table, error) {
 	case len(w.sheets) > 1:
 		note := fmt.Sprintf("read the sheet %q, one of %d", first.rows.(*sheet).part.name, len(w.sheets))
 		if len(others) > 0 {
-			note += ". Such a table is in " + strings.Join(others[:min(len(others), 20)], ", ") + ", too: save each as a file of its own, and import it"
+			note += ". Similar tables are in " + strings.Join(others[:min(len(others), 20)], ", ") + ": save and import each as a separate file"
 		}
 		first.notes = append([]string{note}, first.notes...)
 	}
@@ -237,7 +237,7 @@ func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, 
 	in.header = lines[at]
 	t = &Table{rows: in, header: rows[at], key: -1}
 	if at > 0 {
-		t.notes = append(t.notes, counted(at, "row", "rows")+" above the header left out")
+		t.notes = append(t.notes, counted(at, "row", "rows")+" above the header skipped")
 	}
 	return t, sure, nil
 }

@@ -78,7 +78,7 @@ func TestCells(t *testing.T) {
 	is("General", "1E-3", "0.001")
 	is("General", "-7", "-7")
 	is("General", "123456789012345", "123456789012345")
-	is("General", "1234567890123450", "line 2: the cell B2 is a number of more than 15 digits, of which a spreadsheet keeps no more: format the column as text, and put the original in again")
+	is("General", "1234567890123450", "line 2: the cell B2 is a number with more than 15 digits, which spreadsheets truncate: format the column as text and re-enter the original value")
 	is("0.00", "12.5", "12.50")
 	is("0.00", "1.005", "1.005")
 	is("00000", "12", "00012")
@@ -121,9 +121,9 @@ func TestSheets(t *testing.T) {
 	is(`<row r="5"><c r="B5" t="b"><v>1</v></c><c r="C5" s="4"/></row><row r="7"><c r="A7" t="e"><v>#N/A</v></c></row>`, "|true", "#N/A")
 	is(`<x:row r="2"><x:c r="A2" t="str"><x:f>B1</x:f><x:v>G</x:v></x:c><x:c r="B2"><x:f>1+1</x:f><x:v>2</x:v></x:c></x:row>`, "G|2")
 	is(`<row r="2"><c r="A2"><f>B1</f></c></row>`, "line 2: the cell A2 has a formula without a result: open the workbook in a spreadsheet and save it again")
-	is(`<row r="2"><c r="A2" t="s"><v>3</v></c></row>`, "line 2: the cell A2 has a text that the workbook does not have")
+	is(`<row r="2"><c r="A2" t="s"><v>3</v></c></row>`, "line 2: the cell A2 refers to a string that is missing from the workbook")
 	is(`<row r="2"><c r="IV2"><v>3</v></c></row><row r="3"><c r="IW3"><v>3</v></c></row>`, strings.Repeat("|", 255)+"3",
-		"line 3: the cell IW3 stands beyond the 256 columns that a row may have")
+		"line 3: the cell IW3 is beyond the limit of 256 columns")
 }
 
 // Without this the wrong sheet is read, or half of one without a word.
@@ -140,12 +140,12 @@ func TestWorkbooks(t *testing.T) {
 		"xl/worksheets/Sheet2.xml": `<worksheet><sheetData>` + header + `<row hidden="1"><c><v>77</v></c></row></sheetData></worksheet>`,
 	}
 	other := `<row><c t="inlineStr"><is><t>Read me</t></is></c></row>`
-	is(book(t, other, two), Options{IsHeader: knownHeader}, "Code|Note\n77", `read the sheet "List", one of 3`+"\n1 row that the sheet hides read like the others")
+	is(book(t, other, two), Options{IsHeader: knownHeader}, "Code|Note\n77", `read the sheet "List", one of 3`+"\n1 hidden row included")
 	is(book(t, other, two), Options{}, "Read me", `read the sheet "Notes", one of 3`)
-	is(book(t, header, two), Options{IsHeader: knownHeader}, "Code|Note", `read the sheet "Notes", one of 3. Such a table is in "List", too`)
+	is(book(t, header, two), Options{IsHeader: knownHeader}, "Code|Note", `read the sheet "Notes", one of 3. Similar tables are in "List":`)
 	is(book(t, "<row/>", two), Options{}, "77", `"List"`)
 	is(book(t, "", nil), Options{}, "the workbook is empty", "")
-	is(book(t, other+header, nil), Options{}, "Code|Note", "1 row above the header left out")
+	is(book(t, other+header, nil), Options{}, "Code|Note", "1 row above the header skipped")
 	is(book(t, header, map[string]string{"xl/worksheets/sheet1.xml": `<worksheet><sheetData>` + header}), Options{}, "damaged", "")
 	whole := book(t, header, nil)
 	is(whole[:len(whole)-30], Options{}, "damaged", "")
@@ -199,7 +199,7 @@ func TestWorkbooksThatUnpackToALot(t *testing.T) {
 	}
 	is("xl/sheet.xml", "<worksheet>", 3<<30, "sheet.xml of the workbook has 3072 MB, above 1024: save the sheet as CSV UTF-8")
 	long := "<sst><si><t>" + strings.Repeat("a", 1<<20) + "</t></si></sst>"
-	is("xl/texts.xml", long, uint64(len(long)), "a cell is longer than a row may be")
+	is("xl/texts.xml", long, uint64(len(long)), "a cell exceeds the maximum row length")
 
 	file := book(t, "", map[string]string{"texts": "<sst><si><t>a</t></si></sst>"})
 	archive, err := zip.NewReader(strings.NewReader(file), int64(len(file)))
@@ -217,7 +217,7 @@ func TestWorkbooksThatUnpackToALot(t *testing.T) {
 		}
 	}
 	deep := map[string]string{"xl/styles.xml": strings.Repeat("<a>", depthMax)}
-	if rows, _ := read(t, book(t, "", deep), Options{}); !strings.Contains(rows[0], "an element stands in more than 100 others") {
+	if rows, _ := read(t, book(t, "", deep), Options{}); !strings.Contains(rows[0], "an element is nested more than 100 levels deep") {
 		t.Errorf("%q", rows)
 	}
 	var before, after runtime.MemStats

@@ -122,7 +122,7 @@ func columnOf(name string) (int, error) {
 		n = n*26 + int(name[i]-'A') + 1
 	}
 	if n == 0 {
-		return 0, fmt.Errorf("%q is no name of a cell", name)
+		return 0, fmt.Errorf("%q is not a cell reference", name)
 	}
 	return n - 1, nil
 }

@@ -73,7 +73,7 @@ func (x *xmlReader) next() (node, error) {
 func (x *xmlReader) until(end byte) ([]byte, error) {
 	text, err := x.in.ReadSlice(end)
 	if errors.Is(err, bufio.ErrBufferFull) {
-		err = errors.New("a cell is longer than a row may be")
+		err = errors.New("a cell exceeds the maximum row length")
 	}
 	return text, err
 }
@@ -165,7 +165,7 @@ func (x *xmlReader) readSpecial(tag []byte) (found node, ok bool, err error) {
 			return node{}, false, unfinished(err)
 		}
 		if x.long = append(x.long, more...); len(x.long) > coupon.CSVLineBytesMax {
-			return node{}, false, errors.New("a text is too long")
+			return node{}, false, errors.New("a string is too long")
 		}
 	}
 	return node{kind: nodeText, text: x.long[:len(x.long)-len(end)]}, begin == text, nil
@@ -222,7 +222,7 @@ func unescaped(text []byte) ([]byte, error) {
 		end := bytes.IndexByte(rest, ';')
 		c, ok := escapeOf(rest[1:max(end, 1)])
 		if !ok {
-			return text, fmt.Errorf("%.10q is no escape of XML", rest)
+			return text, fmt.Errorf("%.10q is not a valid XML entity", rest)
 		}
 		out, rest = utf8.AppendRune(out, c), rest[end+1:]
 	}

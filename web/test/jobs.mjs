@@ -130,7 +130,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Create 3 codes' }).waitFor()
   await olga.getByText('1,012.40').first().waitFor()
   await olga.getByRole('cell', { name: '3 Apr 2031' }).first().waitFor()
-  await olga.getByText('The code stands in the file twice').waitFor()
+  await olga.getByText('The code appears twice in the file').waitFor()
   await examine(olga, 'dry run')
   expect('the dry run has created something', (await asks(olga, 'GET', '/v1/vouchers?search=OLD-CARD')).total === 0)
 

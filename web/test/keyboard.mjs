@@ -37,7 +37,7 @@ async function invites(olga) {
   const box = await opened(olga)
   await write('Email address', 'finance@shop.example', box)
   await olga.keyboard.press('Enter')
-  await heard(olga, 'There is a member with the e-mail address finance@shop.example already')
+  await heard(olga, 'A team member with the email address finance@shop.example already exists')
   provoked(409)
   await olga.keyboard.press('Control+A')
   await olga.keyboard.type('nia@shop.example')

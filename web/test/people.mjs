@@ -40,7 +40,7 @@ await test(async () => {
   await lost.getByRole('button', { name: 'Send reset link' }).click()
   await lost.getByText('we’ve sent a reset link').waitFor()
   await examine(lost, 'forgotten password')
-  await olga.getByText('Your new password for Bicicleta').waitFor() // the page asks again by itself
+  await olga.getByText('Reset your password for Bicicleta').waitFor() // the page asks again by itself
 
   // A key is made, seen once, used and revoked.
   await olga.goto(`${address}/console/keys`)

@@ -22,7 +22,7 @@ func (e *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.Asy
 		return nil, core.Missing(&c, "async_action", id)
 	}
 	if job.Kind == wire.AsyncCampaignDelete {
-		return nil, core.Fail(&c, wire.KeyNotSupported, "The campaign is deleted already, and its codes have gone with it")
+		return nil, core.Fail(&c, wire.KeyNotSupported, "The campaign and its codes have already been deleted")
 	}
 	said := struct{ Cancel string }{id}
 	if _, err := e.core.ChangeCatalog(ctx, &c, core.OpJob, said, &catalog.CancelJob{Project: job.Project, Job: job.Ordinal}); err != nil {

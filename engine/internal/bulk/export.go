@@ -67,7 +67,7 @@ func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 		return nil, err
 	}
 	if v.CountDocuments(c.Caller.Project, catalog.DocumentExport) >= exportsMax {
-		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("There are %d exports; delete some, or wait until they are a day old", exportsMax))
+		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("The limit of %d exports is reached. Delete some, or wait for them to expire after a day", exportsMax))
 	}
 	x.Status, x.AppID = wire.ExportScheduled, e.offers.Channel(&c, v, c.Caller.Key).ID
 	if req.SingleUse {
@@ -97,22 +97,22 @@ func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 func (e *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCreate) error {
 	kind := e.exportOf(p, req)
 	if kind == nil {
-		return core.Field(c, wire.KeyInvalidPayload, "exported_object", "must name the kind of objects, such as voucher")
+		return core.Field(c, wire.KeyInvalidPayload, "exported_object", "must specify an object type, such as voucher")
 	}
 	if req.Amounts == wire.AmountsMajor && req.Format == wire.ExportLines {
-		return core.Field(c, wire.KeyInvalidPayload, "amounts", "must be minor in JSON lines, which are for programs")
+		return core.Field(c, wire.KeyInvalidPayload, "amounts", "must be minor for JSON Lines exports")
 	}
 	for i, name := range req.Parameters.Fields {
 		if _, ok := kind.column(name); !ok || i >= exportFieldsMax {
-			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("parameters.fields[%d]", i), "is nothing that a "+kind.shape.Object+" has"+kind.shape.Near(name)+"; known are "+kind.known())
+			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("parameters.fields[%d]", i), "is not a field of "+kind.shape.Object+kind.shape.Near(name)+"; valid fields: "+kind.known())
 		}
 	}
 	if order := strings.TrimPrefix(req.Parameters.Order, "-"); order != "" {
 		if kind.unordered {
-			return core.Field(c, wire.KeyNotSupported, "parameters.order", "is not carried out for these objects: they stand card by card, each in the order of its ends")
+			return core.Field(c, wire.KeyNotSupported, "parameters.order", "is not supported for these objects: they are sorted by card, then by expiration date")
 		}
 		if _, ok := kind.shape.Path(order); !ok {
-			return core.Field(c, wire.KeyInvalidPayload, "parameters.order", "names nothing that a "+kind.shape.Object+" has"+kind.shape.Near(order))
+			return core.Field(c, wire.KeyInvalidPayload, "parameters.order", "does not refer to a field of "+kind.shape.Object+kind.shape.Near(order))
 		}
 	}
 	_, err := e.offers.ReadFilters(c, p, kind.shape, string(req.Parameters.Filters))
@@ -197,7 +197,7 @@ func (e *Bulk) renderExport(d *catalog.Document) *wire.Export {
 // readExport reads what this program wrote.
 func readExport(d *catalog.Document) (x exportContent) {
 	if json.Unmarshal(d.Body, &x) != nil {
-		return exportContent{Status: wire.ExportError, Reason: "a later version wrote it"}
+		return exportContent{Status: wire.ExportError, Reason: "written by a newer version"}
 	}
 	return x
 }

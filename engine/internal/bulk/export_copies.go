@@ -51,7 +51,7 @@ func (e *Bulk) ShareExports() {
 		piece, first, n := int(q.U32()), int64(q.U64()), int64(q.U64())
 		id := string(q.Rest())
 		if err := plainExportID(id); err != nil || !q.Ok() {
-			return errors.Join(err, errors.New("not a question for a piece of an export"))
+			return errors.Join(err, errors.New("invalid export chunk request"))
 		}
 		return e.writePiece(w, id, piece, first, n)
 	})
@@ -61,7 +61,7 @@ func (e *Bulk) ShareExports() {
 // plainExportID refuses what would lead out of the folder.
 func plainExportID(id string) error {
 	if id == "" || strings.ContainsAny(id, `./\`) {
-		return fmt.Errorf("%q is no id of an export", id)
+		return fmt.Errorf("invalid export ID %q", id)
 	}
 	return nil
 }
@@ -112,7 +112,7 @@ func (e *Bulk) keepExports(ctx context.Context) {
 			if err == nil {
 				seen = now
 			} else if _, due := e.core.Seldom.Due("exports", time.Now()); due && ctx.Err() == nil {
-				e.core.Log.Warn("a file of an export was not copied; trying again", "error", err)
+				e.core.Log.Warn("failed to copy an export file; retrying", "error", err)
 			}
 		}
 		select {
@@ -187,7 +187,7 @@ func (e *Bulk) copyExport(ctx context.Context, id string) error {
 		}
 	}
 	if !slices.Equal(copied.Pieces, whole.Pieces) {
-		return errors.Join(fmt.Errorf("the copy of %s has other pieces", id), e.removeExportFile(id))
+		return errors.Join(fmt.Errorf("the copy of %s has different chunks", id), e.removeExportFile(id))
 	}
 	return nil
 }

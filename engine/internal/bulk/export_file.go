@@ -96,7 +96,7 @@ func (e *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportF
 	}
 	x := readExport(d)
 	if x.Status != wire.ExportDone {
-		return nil, core.Fail(&c, wire.KeyNotFound, "The export is not done yet: its status is "+x.Status)
+		return nil, core.Fail(&c, wire.KeyNotFound, "The export is not ready: its status is "+x.Status)
 	}
 	state, err := e.readExportState(d.ID)
 	if err != nil {
@@ -105,11 +105,11 @@ func (e *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportF
 	node := ""
 	if !state.Done {
 		if state, node, err = e.findExport(ctx, d.ID); node == "" && err != nil {
-			return nil, core.Fail(&c, wire.KeyUnavailable, "The file of this export may be on a node that does not answer; try again")
+			return nil, core.Fail(&c, wire.KeyUnavailable, "The export file may be on an unreachable node; try again")
 		}
 	}
 	if !state.Done {
-		return nil, core.Fail(&c, wire.KeyNotFound, "The file of this export is not on this server any more; make another export")
+		return nil, core.Fail(&c, wire.KeyNotFound, "The export file is no longer on this server; create a new export")
 	}
 	return &ExportFile{e, d.ID, state, node, x.Request.Format}, nil
 }

@@ -19,9 +19,9 @@ func (e *Bulk) chooseFree(ctx context.Context, c *core.Call, x *exportContent) e
 	req := &x.Request
 	switch {
 	case req.ExportedObject != "voucher" || req.Parameters.CampaignID == "":
-		return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign_id", "is required for a file of free codes, whose exported_object is voucher")
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign_id", "is required to export unassigned codes, and exported_object must be voucher")
 	case req.KeepCodes && (len(req.Parameters.Filters) > 0 || req.KeptID != ""):
-		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "keeps all free codes of the campaign, and excludes filters and kept_id")
+		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "reserves all unassigned codes of the campaign and cannot be combined with filters or kept_id")
 	}
 	if err := e.core.VersionFor(ctx, keptVersion); err != nil {
 		return core.Replication(c, err)

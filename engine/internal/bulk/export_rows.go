@@ -46,7 +46,7 @@ func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pi
 	for _, name := range r.names {
 		path, ok := kind.column(name)
 		if !ok { // it was checked when the export was made, by another version
-			return nil, &wire.FieldError{Key: wire.KeyNotSupported, Field: "parameters.fields", Message: "has " + name + ", which this version does not know"}
+			return nil, &wire.FieldError{Key: wire.KeyNotSupported, Field: "parameters.fields", Message: "contains " + name + ", which this version does not support"}
 		}
 		r.paths = append(r.paths, path)
 	}

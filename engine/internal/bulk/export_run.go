@@ -44,7 +44,7 @@ func (e *Bulk) runExports(ctx context.Context) {
 	for {
 		wait := exportLookEvery
 		if err := e.writeExports(ctx); err != nil && ctx.Err() == nil {
-			e.core.Log.Warn("an export is tried again until it works", "error", err)
+			e.core.Log.Warn("export failed; retrying", "error", err)
 			wait = exportRetry
 		}
 		timer := time.NewTimer(wait)
@@ -211,7 +211,7 @@ func (e *Bulk) writePieces(ctx context.Context, c core.Call, d *catalog.Document
 			continue
 		}
 		if s.bytes()+int64(piece.Len()) > exportBytesMax {
-			return core.Fail(&c, wire.KeyPayloadTooLarge, fmt.Sprintf("The file would have more than %d bytes: name a campaign or dates", int64(exportBytesMax)))
+			return core.Fail(&c, wire.KeyPayloadTooLarge, fmt.Sprintf("The file would exceed %d bytes: filter by campaign or date", int64(exportBytesMax)))
 		}
 		if err := e.addPiece(d.ID, s, piece.Bytes()); err != nil {
 			return err

@@ -71,7 +71,7 @@ func (e *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
 		return err
 	}
 	if !offers.GivesFreely(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
-		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" imports no history: that needs the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String())
+		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot import order history: the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String()+" are required")
 	}
 	return e.core.MayChange(c)
 }

@@ -105,8 +105,8 @@ func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *pastorders.Or
 	if len(unknown) == 0 {
 		return nil
 	}
-	return core.Fail(&c, wire.KeyNotFound, "The order counts, but not for the code "+strings.Join(unknown, ", ")+
-		", which is not known here. If it still matters, import it, and send the file again")
+	return core.Fail(&c, wire.KeyNotFound, "The order was imported without the unknown code "+strings.Join(unknown, ", ")+
+		". To count its use, import the code and upload the file again")
 }
 
 // pastCode is a code of an order that gets a redemption.

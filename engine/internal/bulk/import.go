@@ -337,7 +337,7 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 			if first, kept := said[r.Query.Hash]; kept {
 				differs = says.differences(first, e.wordsOf(p, of), "")
 			}
-			return core.Fail(c, wire.KeyDuplicateFound, "The code stands in the file twice"), differs
+			return core.Fail(c, wire.KeyDuplicateFound, "The code appears twice in the file"), differs
 		}
 		if len(before) < duplicatesMax {
 			before[r.Query.Hash] = struct{}{}

@@ -67,15 +67,15 @@ func (e *Bulk) remember(ctx context.Context, c *core.Call, learned map[string]wi
 		answer := learned[key]
 		was, is := known[key]
 		if !is && len(known) >= answersMax {
-			return []string{"the answers are not remembered, since the project has too many: forget some"}
+			return []string{"the answers were not saved because the project has too many saved answers: delete some"}
 		}
 		if known[key] = answer; is && answer.Kind != wire.QuestionColumn && answer.Kind != wire.QuestionWorth && sameAnswer(&was, &answer) {
 			continue // of those two kinds the newest counts
 		}
 		put := offers.Upsert{Key: key, Said: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
 		if _, err := e.offers.UpsertDocument(ctx, &own, answerKind, put); err != nil {
-			e.core.Log.Warn("the answers about a list are not remembered", "error", err)
-			return []string{"the answers are not remembered, and the next list is asked again"}
+			e.core.Log.Warn("failed to save import answers", "error", err)
+			return []string{"the answers were not saved, so the next import will ask again"}
 		}
 	}
 	return nil
@@ -94,7 +94,7 @@ func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 		}
 	}
 	if open != nil && offers.ProjectOf(c, e.core.Catalog.View()).QuestionsStop {
-		r.Refused = append(r.Refused, "open questions stop an import in this project: send the file again with answers to "+strings.Join(open, ", "))
+		r.Refused = append(r.Refused, "this project blocks imports with open questions: upload the file again with answers to "+strings.Join(open, ", "))
 	}
 }
 

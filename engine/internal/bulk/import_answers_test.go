@@ -92,26 +92,26 @@ func TestAnswersMakeCodesWorthWhatTheListSays(t *testing.T) {
 	type codes = map[string][]string
 	f("Card number,Balance,Sold\nSTOCK-1,50.00,no\nSTOCK-2,50.00,yes\n", "yes|50.00", codes{"STOCK-1": {off, `"Sold":"no"`}, "STOCK-2": {on, `"balance":5000`}})
 	f("Code,Discount,Done\nDONE-1,10%,x\nDONE-2,10%,\n", "empty", codes{"DONE-1": {off}, "DONE-2": {on}})
-	f("Card number,Balance,Replaced by\nOLD-1,50.50,NEW-1\nNEW-1,50.50,\n", "only those where it is empty", codes{"OLD-1": {off}, "NEW-1": {on}})
-	f("Card number,Balance,Activated on\nACT-1,5.50,2020-01-31\nACT-2,5.50,\n", "only those where it is filled", codes{"ACT-1": {on}, "ACT-2": {off}})
+	f("Card number,Balance,Replaced by\nOLD-1,50.50,NEW-1\nNEW-1,50.50,\n", "only codes without a value here", codes{"OLD-1": {off}, "NEW-1": {on}})
+	f("Card number,Balance,Activated on\nACT-1,5.50,2020-01-31\nACT-2,5.50,\n", "only codes with a value here", codes{"ACT-1": {on}, "ACT-2": {off}})
 	f("Code,Discount,Status\nST-1,5%,CanBeUsed\nST-2,5%,Inactive\nST-3,5%,Gone\nST-4,5%,Active\nST-5,5%,Fresh\n", "Fresh+CanBeUsed",
 		codes{"ST-1": {on}, "ST-2": {off}, "ST-3": {off}, "ST-4": {on}, "ST-5": {on}})
 	f("Card ID,Card Unique Code,Current Balance\n11,6301180000000000011,30.50\n12,6301180000000000012,50.00\n", "Card Unique Code",
 		codes{"6301180000000000011": {`"balance":3050`, `"Card ID":"11"`}})
 	f("Card ID,Barcode,Balance\n21,4000000000021,30.50\n22,4000000000022,50.00\n", "Barcode", codes{"4000000000022": {`"balance":5000`}})
-	f("code,discount_type,discount_value,ticket_type_ids\nTICKET-99,percentage,99,tt_59\n", "the products", codes{"TICKET-99": {`tt_59`, `!"ticket_type_ids"`}})
-	f("Code,Discount,Max\nMAX-1,10%,5\nMAX-2,10%,5\n", "how often each", codes{"MAX-1": {`"per_customer":5`}})
-	f("Code,Discount,Claimed by\nCL-1,10%,ann@shop.example\nCL-2,10%,\n", "all, and a code", codes{"CL-1": {`"holder_id":"cust_`}, "CL-2": {`!holder_id":"`}})
-	f("Korttinumero,Jäljellä,Voimassa\nFI-100001,12.50,2099-01-31\nFI-100002,7.00,2099-02-28\n", "Korttinumero|Jäljellä is the money|the last day",
+	f("code,discount_type,discount_value,ticket_type_ids\nTICKET-99,percentage,99,tt_59\n", "the eligible products", codes{"TICKET-99": {`tt_59`, `!"ticket_type_ids"`}})
+	f("Code,Discount,Max\nMAX-1,10%,5\nMAX-2,10%,5\n", "the per-customer", codes{"MAX-1": {`"per_customer":5`}})
+	f("Code,Discount,Claimed by\nCL-1,10%,ann@shop.example\nCL-2,10%,\n", "all; if a row has a customer", codes{"CL-1": {`"holder_id":"cust_`}, "CL-2": {`!holder_id":"`}})
+	f("Korttinumero,Jäljellä,Voimassa\nFI-100001,12.50,2099-01-31\nFI-100002,7.00,2099-02-28\n", "Korttinumero|Jäljellä is the remaining|the expiration date",
 		codes{"FI-100001": {`"balance":1250`, `"expiration_date":"2099-02-01`}})
-	f("Κωδικός,Έκπτωση,Λήξη\nGR-1,15,01/02/2099\nGR-2,15,01/03/2099\n", "Κωδικός|Έκπτωση is per cent|the last day|2099-02-01", codes{"GR-1": {`"percent_off":15`, `"expiration_date":"2099-02-02`}})
+	f("Κωδικός,Έκπτωση,Λήξη\nGR-1,15,01/02/2099\nGR-2,15,01/03/2099\n", "Κωδικός|Έκπτωση is a percentage|the expiration date|2099-02-01", codes{"GR-1": {`"percent_off":15`, `"expiration_date":"2099-02-02`}})
 	f("Code,Discount,Occasion,Room\nOC-1,5%,Wedding,\nOC-2,5%,Birthday,\nOC-3,5%,Birthday,\n", "Occasion|Birthday", codes{"OC-1": {off}, "OC-2": {on}})
-	f("Code,What,Value\nKIND-1,Gift voucher,$25.00\nKIND-2,Discount,$5.00\n", "the kind of a code", codes{"KIND-1": {`"balance":2500`}, "KIND-2": {`"amount_off":500`}})
-	f("Codice;Tipo;Valore;Residuo\nBR-1;Buono regalo;100,00 $;37,50 $\nBR-2;Buono regalo;25,00 $; -   $ \nSC-1;Codice sconto;5,00 $;\n", "the money that a card has left",
+	f("Code,What,Value\nKIND-1,Gift voucher,$25.00\nKIND-2,Discount,$5.00\n", "the code type", codes{"KIND-1": {`"balance":2500`}, "KIND-2": {`"amount_off":500`}})
+	f("Codice;Tipo;Valore;Residuo\nBR-1;Buono regalo;100,00 $;37,50 $\nBR-2;Buono regalo;25,00 $; -   $ \nSC-1;Codice sconto;5,00 $;\n", "the remaining card balance",
 		codes{"BR-1": {`"balance":3750`}, "BR-2": {`"balance":0`}, "SC-1": {`"amount_off":500`}})
-	f("Code,Value,Balance,Kertaa\nMIX-1,$9.50,$9.50,\nMIX-2,10%,,0\n", "Kertaa|how often it was used", codes{"MIX-1": {`"balance":950`}, "MIX-2": {`"percent_off":10`}})
-	f("Card number,Balance,Remarks\nREM-1,30.50,refunded in cash\nREM-2,20.50,\n", "bring these codes in", codes{"REM-1": {off, "refunded in cash"}, "REM-2": {on}})
-	f("Card number,Balance,Note\nREM-3,30.50,family\nREM-4,20.50,\n", "they are only notes", codes{"REM-3": {on, "family"}, "REM-4": {on}})
+	f("Code,Value,Balance,Kertaa\nMIX-1,$9.50,$9.50,\nMIX-2,10%,,0\n", "Kertaa|the usage count", codes{"MIX-1": {`"balance":950`}, "MIX-2": {`"percent_off":10`}})
+	f("Card number,Balance,Remarks\nREM-1,30.50,refunded in cash\nREM-2,20.50,\n", "import these codes", codes{"REM-1": {off, "refunded in cash"}, "REM-2": {on}})
+	f("Card number,Balance,Note\nREM-3,30.50,family\nREM-4,20.50,\n", "treat them as notes", codes{"REM-3": {on, "family"}, "REM-4": {on}})
 	f("Card number,Balance,Kz\nKZ-1,5.50,A\nKZ-2,5.50,A\nKZ-3,5.50,S\n", "A", codes{"KZ-1": {on}, "KZ-3": {off}})
 
 	w.Refused("CL-1", order50+`,"customer":{"email":"bob@shop.example"}`, wire.KeyCustomerRulesViolated)
@@ -125,10 +125,10 @@ func TestAnAnswerSaysWhatItConcerns(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Card number,Balance,Sold\nA-1,12.50,yes\nA-2,50.00,no\nA-3,20,Yes\n"
 	q := w.dry("", file, "").Questions[0]
-	w.hasAll(q, `"Sold: yes 2, no 1. Which of these can be redeemed?"`, `{"value":"no","rows":1,"line":3}`, `"yes: 2 codes, 32.50 `, `The other 1 will be switched off`)
+	w.hasAll(q, `"Sold: yes 2, no 1. Which of these can be redeemed?"`, `{"value":"no","rows":1,"line":3}`, `"yes: 2 codes, 32.50 `, `The other 1 will be disabled`)
 	w.hasAll(w.dry("", file, q.ID+"b"), `"inactive_count":1`, `"inactive":"50.00 `, `!"questions"`)
 	for _, wrong := range []string{"0000a", q.ID + "ab", q.ID + "b-" + q.ID + "c", "yes"} {
-		w.hasAll(w.dry("", file, wrong).Refused, "these answers are for other questions")
+		w.hasAll(w.dry("", file, wrong).Refused, "belong to other questions")
 	}
 	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "b"}}, strings.NewReader("Code,Discount\nB-1,5%\n"))
 	w.Wants(err, wire.KeyInvalidPayload)
@@ -155,7 +155,7 @@ func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 		t.Error("the same request is another import")
 	}
 	for n, sold := range [][]string{{"no", "no", "YES"}, {"no"}, {"yes"}} {
-		w.hasAll(w.importAnswering("", month(2+n, sold...)), `!"questions"`, "read by the answers about earlier lists: Sold")
+		w.hasAll(w.importAnswering("", month(2+n, sold...)), `!"questions"`, "applied saved answers from earlier imports: Sold")
 		w.hasAll(w.Voucher(fmt.Sprintf("M%d-0", 2+n)), fmt.Sprintf(`"active":%t`, sold[0] == "yes"), `"balance":5000`)
 	}
 
@@ -191,7 +191,7 @@ func TestOpenQuestionsStopAnImportWhereTheProjectSaysSo(t *testing.T) {
 	w.hasAll(night("Code,Discount,Done,Email\nN-1,10%,x,ann@shop.example\nN-2,10%,,\n"), `"DONE"`, `"done_count":2`, `"column":"Done"`, `"column":"Email"`, `!ann@`)
 	w.hasAll(w.Voucher("N-1"), `"active":true`, `"Done":"x"`)
 	w.stopAtOpenQuestions(true)
-	w.hasAll(night("Code,Discount,Done\nN-3,10%,x\nN-4,10%,\n"), `"FAILED"`, `"done_count":0`, "open questions stop an import", `"column":"Done"`)
+	w.hasAll(night("Code,Discount,Done\nN-3,10%,x\nN-4,10%,\n"), `"FAILED"`, `"done_count":0`, "blocks imports with open questions", `"column":"Done"`)
 	w.hasAll(night("Code,Discount,Occasion\nN-5,10%,Wedding\n"), `"DONE"`, `"kind":"common"`)
 	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,Hinta\ntea,4.50\n"))
 	w.Wants(err, wire.KeyInvalidPayload)
@@ -205,7 +205,7 @@ func TestAPINIsNoMetadata(t *testing.T) {
 		file := fmt.Sprintf("Card No,%s,Balance\n8800%d,7788,30.50\n", name, i)
 		w.hasAll(w.dry("", file, ""), `"kind":"secret"`, "!7788")
 		accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file)
-		w.hasAll(accepted, "would read its PIN: "+name, "!metadata_columns")
+		w.hasAll(accepted, "would see its PIN: "+name, "!metadata_columns")
 		w.hasAll(w.Voucher(fmt.Sprintf("8800%d", i)).Metadata, "!7788")
 	}
 }
@@ -214,7 +214,7 @@ func TestAPINIsNoMetadata(t *testing.T) {
 func TestAPINOfAListIsAskedFor(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Card No,PIN,Balance\n88001,0778,30.50\n88002,,10.00\n"
-	answers := w.answersTo("", file, "yes: the card asks for it")
+	answers := w.answersTo("", file, "yes: require it to use the card")
 	w.hasAll(w.dry("", file, answers), `"has_pin":true`, "!0778")
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true, ImportHints: wire.ImportHints{Answers: answers}}, file)
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, strings.ReplaceAll(file, "8800", "9900")) // next month
@@ -235,7 +235,7 @@ func TestQuestionsWaitForOlderNodes(t *testing.T) {
 	w.hasAll(job.Params, "!questions", "!meanings", "!answers")
 	w.hasAll(accepted, `"column":"Done"`)
 	w.hasAll(w.Voucher("O-1").Metadata, "!7788")
-	answers := w.answersTo("", strings.ReplaceAll(file, "O-", "P-"), "empty", "leave it out")
+	answers := w.answersTo("", strings.ReplaceAll(file, "O-", "P-"), "empty", "skip it")
 	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
 	if err == nil || !strings.Contains(err.Error(), "older nodes") {
 		t.Error(err)
@@ -271,7 +271,7 @@ func TestQuestionsShowWhatMatters(t *testing.T) {
 	w.hasAll(q, `"values":[{"value":"refunded in cash","rows":1,"line":2,"code":"REM-1"}]`)
 	w.hasAll(questions.ForJob([]wire.ImportQuestion{q}), "!REM-1", "!refunded")
 	w.hasAll(w.dry("", file, ""), `"codes_count":2`, `"refused":[]`, `!"inactive_count"`) // what a program gets
-	w.hasAll(w.dry("", file, q.ID+"c"), `"codes_count":1`, "by your answer such rows are left out")
+	w.hasAll(w.dry("", file, q.ID+"c"), `"codes_count":1`, "the row is skipped, based on your answer")
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "c"}}, file)
 	w.hasAll(w.dry("", "Card number,Balance,Remarks\nREM-3,30.50,stolen\nREM-4,20.50,\n", ""), `"codes_count":1`, `!"questions"`)
 	w.hasAll(w.dry("", "Card number,Balance,Comment\nREM-5,30.50,fair\nREM-6,20.50,fair\n", ""), `!"questions"`)
@@ -283,5 +283,5 @@ func TestQuestionsShowWhatMatters(t *testing.T) {
 func TestALetterThatTheQuestionLacksIsRefused(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Discount\nB-1,5%\n"
-	w.hasAll(w.dry("", file, w.dry("", file, "").Questions[0].ID+"z").Refused, "these answers are for other questions")
+	w.hasAll(w.dry("", file, w.dry("", file, "").Questions[0].ID+"z").Refused, "belong to other questions")
 }

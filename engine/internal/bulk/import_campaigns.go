@@ -37,7 +37,7 @@ func (e *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported
 		existing, there := v.CampaignByRef(p.Ordinal, f.Name)
 		switch {
 		case f.Wrong != "":
-			refuse("cannot have all codes that name it: " + f.Wrong)
+			refuse("has conflicting rows: " + f.Wrong)
 		case there:
 			shown.ID = existing.ID
 			if no := e.unfit(v, existing, f); no != "" {
@@ -45,16 +45,16 @@ func (e *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported
 			}
 			plan.notes = append(plan.notes, e.closedNote(existing)...)
 		case exported && f.Text == "":
-			refuse("cannot be made as it was: the row that had its terms is not in the file. To make it of what its codes give, say --drop 'Campaign Terms'")
+			refuse("cannot be recreated: the row with its terms is missing. To derive the terms from its codes, use --drop 'Campaign Terms'")
 		default:
 			said, err := e.sayCampaign(c, f)
 			if err != nil {
-				refuse("cannot be made: " + jobs.Sentence(core.AsWire(c, err)))
+				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
 			}
 			body, err := e.offers.CompileCampaign(c, p, &said.Campaign)
 			if err != nil {
-				refuse("cannot be made: " + jobs.Sentence(core.AsWire(c, err)))
+				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
 			}
 			shown.Create = &said.Campaign
@@ -67,23 +67,23 @@ func (e *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported
 		plan.shown = append(plan.shown, shown)
 	}
 	if last != "" {
-		plan.refused = append(plan.refused, fmt.Sprintf("the file has %d campaigns that are not there, and an import makes %d at most, fewer if much is said of them. Import the rows above "+
-			"the first code of the campaign %s as a file of their own, and then this one: codes that are there are left out", len(plan.create), catalog.JobCampaignsMax, last))
+		plan.refused = append(plan.refused, fmt.Sprintf("the file has %d new campaigns, but an import creates at most %d (fewer if their terms are large). First "+
+			"import the rows above the first code of the campaign %s as a separate file, then this file; existing codes are skipped", len(plan.create), catalog.JobCampaignsMax, last))
 	}
 	return plan
 }
 
 // unfit says why a campaign cannot take the codes that name it; "" if it can.
 func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.CampaignFound) string {
-	const other = ". Write another name into the file for a new campaign"
+	const other = ". Use a different name in the file to create a new campaign"
 	kind := f.Alike.Voucher.Type
 	switch {
 	case offers.IsPromotion(campaign):
-		return "is here already, and has promotions instead of codes" + other
+		return "already exists and has promotions instead of codes" + other
 	case kind != "" && kind != campaign.Voucher.Type:
-		return "is here already, and its codes are " + campaign.Voucher.Type + ", not " + kind + other
+		return "already exists and its codes are " + campaign.Voucher.Type + ", not " + kind + other
 	case f.Text == "" && f.Alike.Exclusive.Or(false) && !campaign.Exclusive:
-		return "is here already, and goes with other discounts: make it exclusive, or give it another name"
+		return "already exists and combines with other discounts: make it exclusive, or use a different name"
 	case f.Text == "":
 		return ""
 	}
@@ -93,10 +93,10 @@ func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.Campaig
 		err = wire.Decode([]byte(f.Text), was)
 	}
 	if err != nil {
-		return "cannot be compared with that of the file: " + err.Error()
+		return "cannot be compared with the campaign in the file: " + err.Error()
 	}
 	if field := is.differs(was); field != "" {
-		return "is here already, and has another " + field + " than that of the file" + other + ", or put the codes into this one with --drop 'Campaign Terms'"
+		return "already exists with a different " + field + " than in the file" + other + ", or add the codes to it with --drop 'Campaign Terms'"
 	}
 	return ""
 }
@@ -106,10 +106,10 @@ func (e *Bulk) sayCampaign(c *core.Call, f *jobs.CampaignFound) (*campaignCopy, 
 	said := &campaignCopy{Campaign: f.Alike}
 	if f.Text == "" {
 		if coupon.HasIDForm(coupon.PrefixCampaign, f.Name) {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "", "it is named by an id of another server: write its name into the file")
+			return nil, core.Field(c, wire.KeyInvalidPayload, "", "it is referenced by an ID from another server: use its name in the file")
 		}
 		if f.Silent != "" {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "", "the file does not say what "+f.Silent+" gives, and the campaign is not here. Make it first, or say it of each code")
+			return nil, core.Field(c, wire.KeyInvalidPayload, "", "the file has no value for "+f.Silent+", and the campaign does not exist. Create it first, or give each code a value")
 		}
 		return said, e.sayRules(c, f, said)
 	}
@@ -119,7 +119,7 @@ func (e *Bulk) sayCampaign(c *core.Call, f *jobs.CampaignFound) (*campaignCopy, 
 	}
 	if home := offers.ProjectOf(c, e.core.Catalog.View()).Currency; said.Currency != "" && said.Currency != home {
 		if said.hasMoney() {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "", "its limits or rules have amounts in "+said.Currency+", and the project counts in "+home+": make the campaign here first, with amounts in "+home)
+			return nil, core.Field(c, wire.KeyInvalidPayload, "", "its limits or rules have amounts in "+said.Currency+", but the project currency is "+home+": create the campaign first, with amounts in "+home)
 		}
 		said.discountIsIn(said.Currency)
 	}
@@ -157,13 +157,13 @@ func (e *Bulk) sayRules(c *core.Call, f *jobs.CampaignFound, said *campaignCopy)
 // madeNotes says what somebody should know of a campaign that an import makes.
 func (e *Bulk) madeNotes(m *catalog.CreateCampaign, said *campaignCopy) (notes []string) {
 	if len(m.Limits) > 0 {
-		notes = append(notes, "the limits of the campaign "+m.Name+" count from now on: what they have counted so far is not in the file")
+		notes = append(notes, "the limits of the campaign "+m.Name+" start from zero: the file does not include past usage")
 	}
 	switch {
 	case m.Voucher.Type == wire.VoucherLoyalty && len(said.Earning) > 0:
-		notes = append(notes, "the campaign "+m.Name+" is made with its earning rules, and without tiers and rewards, which the file does not have")
+		notes = append(notes, "the campaign "+m.Name+" is created with its earning rules; the file does not include tiers or rewards")
 	case m.Voucher.Type == wire.VoucherLoyalty:
-		notes = append(notes, "the campaign "+m.Name+" is made without earning rules, tiers and rewards, which the file does not have")
+		notes = append(notes, "the campaign "+m.Name+" is created without earning rules, tiers and rewards, which the file does not include")
 	}
 	return append(notes, e.closedNote(&catalog.Campaign{Name: m.Name, Start: m.Start, End: m.End, Active: !m.Inactive && !m.Draft})...)
 }
@@ -173,9 +173,9 @@ func (e *Bulk) closedNote(campaign *catalog.Campaign) []string {
 	now := e.core.Clock.UnixMilli()
 	switch name := "the campaign " + campaign.Name; {
 	case campaign.End != 0 && campaign.End <= now:
-		return []string{name + " ended on " + coupon.FormatInstant(campaign.End) + ": its codes cannot be redeemed, unless you let it end later"}
+		return []string{name + " ended on " + coupon.FormatInstant(campaign.End) + ": its codes cannot be redeemed until you extend it"}
 	case !campaign.Active:
-		return []string{name + " is disabled: its codes cannot be redeemed before you enable it"}
+		return []string{name + " is disabled: its codes cannot be redeemed until you enable it"}
 	}
 	return nil
 }
@@ -234,7 +234,7 @@ func (e *Bulk) sameRule(ctx context.Context, c *core.Call, req *wire.ValidationR
 // campaignToBe finds the campaign that gets all codes of a file, or says how it will be.
 func (e *Bulk) campaignToBe(ctx context.Context, c *core.Call, req *wire.CampaignCreate) (*catalog.Campaign, error) {
 	if req.VouchersCount.Or(0) != 0 {
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "campaign.vouchers_count", "is for codes that are drawn. Make the campaign first, and import the file into it")
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "campaign.vouchers_count", "is only for generated codes. Create the campaign first, then import the file into it")
 	}
 	found, err := e.offers.FindCampaign(ctx, c, req.Name, core.RoleUser)
 	switch {

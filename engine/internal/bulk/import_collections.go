@@ -17,7 +17,7 @@ import (
 func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.ProductCategory {
 	r := found.Report
 	if len(found.Collections) > wire.CollectionsNamedMax {
-		r.Refused = append(r.Refused, fmt.Sprintf("the rows name more than %d collections: is that column one of products?", wire.CollectionsNamedMax))
+		r.Refused = append(r.Refused, fmt.Sprintf("the rows reference more than %d collections: check whether the column contains products", wire.CollectionsNamedMax))
 		return nil
 	}
 	missing := slices.DeleteFunc(slices.Clone(found.Collections), func(name string) bool {
@@ -29,10 +29,10 @@ func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.Produ
 	}
 	plan := e.offers.ProductCategories(c.Caller.Project, missing)
 	for _, one := range plan {
-		note := fmt.Sprintf("the collection %s is made with the import. It has the products that say so under %s: %d so far", one.Name, strings.Join(one.Keys, ", "), one.Products)
+		note := fmt.Sprintf("the import creates the collection %s, with the products that have this value in %s: %d so far", one.Name, strings.Join(one.Keys, ", "), one.Products)
 		if one.Products == 0 {
-			note = fmt.Sprintf("the collection %s is made with the import, and has no product yet. Import products with this name in a column category, "+
-				"or send it as category in the metadata of an order's lines", one.Name)
+			note = fmt.Sprintf("the import creates the collection %s, which has no products yet. Import "+
+				"products with this name in a category column, or send it as category in order item metadata", one.Name)
 		}
 		r.Notes = append(r.Notes, note)
 	}
@@ -45,7 +45,7 @@ func (e *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.Segm
 		if _, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentSegment, name); !there {
 			plan = append(plan, offers.SegmentOfGroup(name))
 			found.Report.Notes = append(found.Report.Notes,
-				fmt.Sprintf("the segment %s is made with the import. It has the customers with this name in a column group of their list, or as group in their metadata", name))
+				fmt.Sprintf("the import creates the segment %s, with the customers that have this name in a group column or as group in their metadata", name))
 		}
 	}
 	return plan

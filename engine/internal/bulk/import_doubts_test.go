@@ -80,8 +80,8 @@ func TestWhatWasUsedOfACardIsTakenOffOrShown(t *testing.T) {
 		Answers: w.answerAll(file, map[string]string{wire.QuestionBalance: wire.MeansFull, wire.QuestionLimit: wire.MeansOnce})}
 	r := w.drySaying(file, hints)
 	w.hasAll(r.First[0], `"balance":3800`)
-	w.hasAll(r.Rejects, "does not say how much was spent", `"code":"DISCOUNT CODES","reason":"left_out"`, "is the sum of the rows above", "!redeemed_by")
-	w.hasAll(r.Review, `Used? says \"refunded\", and the card keeps its balance`, "!U-4", `"per_customer":1`, `"redeemed_quantity":2`)
+	w.hasAll(r.Rejects, "does not give the amount spent", `"code":"DISCOUNT CODES","reason":"left_out"`, "is the total of the rows above", "!redeemed_by")
+	w.hasAll(r.Review, `Used? is \"refunded\", but the card keeps its balance`, "!U-4", `"per_customer":1`, `"redeemed_quantity":2`)
 }
 
 // Without this an answer about last month's rows makes 50 a half of each order, for anybody, and nobody sees the row.
@@ -90,9 +90,9 @@ func TestNewRowsThatRestOnAnEarlierAnswerAreShown(t *testing.T) {
 	const file = "Code,Value,Customer\nOLD-1,10,\nOLD-2,5%,\n"
 	answers := w.answerAll(file, map[string]string{wire.QuestionGives: wire.MeansPercent, wire.QuestionLimit: wire.MeansUnlimited})
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
-	w.hasAll(w.dry("", file+"NEW-1,50,\nNEW-2,5%,\n", "").Review, "!OLD-", "what it gives follows from the answer about an earlier list", "it has no limit by the answer")
+	w.hasAll(w.dry("", file+"NEW-1,50,\nNEW-2,5%,\n", "").Review, "!OLD-", "its value is based on a saved answer", "it is unlimited, based on a saved answer")
 	const personal = "Code,Discount,Max uses,Customer\nHIS-1,5%,1,luca@shop.example\nANY-1,5%,1,\n"
-	w.hasAll(w.dry("", personal, w.answerAll(personal, nil)).Review, "HIS-1", "Customer names somebody, and anybody can use the code", "!ANY-1")
+	w.hasAll(w.dry("", personal, w.answerAll(personal, nil)).Review, "HIS-1", "Customer names a customer, but anyone can use the code", "!ANY-1")
 	// Beside cards nobody is asked about addresses. None may be 0, so no answer fills that card.
 	const mixed = "Code,Value,Balance,Max uses,CustEmail\nHERS-1,5%,,1,meg@shop.example\nNONE-1,$25.00,none,,\nFULL-1,$25.00,,,\nCARD-1,$9.00,$9.00,,\n"
 	w.hasAll(w.dry("", mixed, w.answerAll(mixed, map[string]string{wire.QuestionBalance: wire.MeansFull, wire.QuestionGives: wire.MeansCard})).Review,
@@ -123,15 +123,15 @@ func TestCorrectionsSayWhatAFileDoesNot(t *testing.T) {
 		w.hasAll(w.drySaying(file, wire.ImportHints{Skip: skip, Fix: []string{fix}}), want...)
 	}
 	class := []string{"Discount Class"}
-	w.hasAll(w.dry("", file, "").Review, "HATS50", "the file does not say for which")
+	w.hasAll(w.dry("", file, "").Review, "HATS50", "which the file does not list")
 	f(nil, "line 2:applicable_to=hat-1", `"refused":[]`, `"source_id":"hat-1"`, `!"doubt"`)
-	f(nil, "line 2:applicable_to=Wool hat", `"doubt":"there are no products here yet`)
+	f(nil, "line 2:applicable_to=Wool hat", `"doubt":"the project has no products yet`)
 	f(class, "HATS50:applicable_to=hat-1", `"refused":[]`, `"codes_count":1`, `"source_id":"hat-1"`)
 	f(class, "HATS50:expiration_date=2099-01-31", `"refused":[]`, `"codes_count":0`)
-	f(nil, "HATS50:collections=Hats", `the collection Hats is made with the import, and has no product yet`)
+	f(nil, "HATS50:collections=Hats", `the import creates the collection Hats, which has no products yet`)
 	_, err := w.Offers.CreateProductCollection(w.Context(), w.Call, &wire.ProductCollectionCreate{Name: "Hats", Type: "STATIC"})
 	w.OK(err)
-	f(nil, "HATS50:collections=Hats", `"refused":[]`, `"id":"Hats"`, `!is made with the import`)
+	f(nil, "HATS50:collections=Hats", `"refused":[]`, `"id":"Hats"`, `!the import creates the`)
 
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"HATS50:applicable_to=hat-1"}}}, file)
 	w.hasAll(w.Voucher("HATS50"), `"source_id":"hat-1"`)
@@ -157,13 +157,13 @@ func TestEachStrangeKindOfDiscountIsAskedAbout(t *testing.T) {
 	const file = "Code;Gutscheinart;Betrag;Nutzungslimit\nALLE;Prozentualer Rabatt;25;1\nTIPP;Prozentaler Rabat;5;1\nSOCKE;Fester Produktrabatt;2,50;1\n"
 	r := w.dry("", file, w.answerAll(file, map[string]string{"Prozentaler Rabat": wire.MeansPercent, "Fester Produktrabatt": wire.MeansAmount}))
 	w.hasAll(r.First, `"percent_off":5`, `"amount_off":250`)
-	w.hasAll(r.Review, "SOCKE", "is off the whole order", "!ALLE")
+	w.hasAll(r.Review, "SOCKE", "applies to the whole order", "!ALLE")
 }
 
 // Without this who sends the rows that were left out is asked about their reasons as if those were codes.
 func TestAListOfRejectsIsRefusedWithoutAQuestion(t *testing.T) {
 	w := newWorld(t, 1)
-	w.hasAll(w.dry("", "line,code,reason,details\n4,GK-1004,invalid_payload,no number\n", ""), "Import the first file again", `!"questions"`)
+	w.hasAll(w.dry("", "line,code,reason,details\n4,GK-1004,invalid_payload,no number\n", ""), "in the original file and import it again", `!"questions"`)
 }
 
 // Without this whoever is asked about a secret has nothing to go by, or reads it.

@@ -53,7 +53,7 @@ func TestKindsAndColumnsOfATillAreAnsweredOnce(t *testing.T) {
 		wire.QuestionMinus: wire.MeansSpent, wire.QuestionZero: wire.MeansUnlimited, wire.QuestionAmounts: wire.AmountsMajor})
 	r := w.dry("", file, answers)
 	w.hasAll(r.First[2], `"code":"M1-OWED"`, `"balance":0`)
-	w.hasAll(r.Rejects, "is the sum of the rows above", `"code":"M1-TEST","reason":"left_out"`)
+	w.hasAll(r.Rejects, "is the total of the rows above", `"code":"M1-TEST","reason":"left_out"`)
 	w.hasAll(r.Review, `"code":"M1-TEN"`) // which has no limit by an answer alone
 	job := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
 	done, err := w.AsyncAction(w.Context(), w.Call, job.AsyncActionID)
@@ -69,7 +69,7 @@ func TestKindsAndColumnsOfATillAreAnsweredOnce(t *testing.T) {
 		w.hasAll(w.Voucher(month+"POST"), `"unit_type":"prod_5h1pp1ng"`, `"quantity":9`)
 	}
 	again := w.dry("", strings.Replace(file, ";50;48", ";60;48", 1), "")
-	w.hasAll(again, `"details":"The code is there already"`, "M1-FOUR: uses in all: 60 in this row, and it stays 50")
+	w.hasAll(again, `"details":"The code is there already"`, "M1-FOUR: usage limit: 60 in this row, but it remains 50")
 	w.hasAll(w.dry("", strings.Replace(file, "RN", "XY", 1), "").Questions, "Type: XY in 1 row")
 }
 

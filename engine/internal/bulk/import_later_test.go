@@ -116,13 +116,13 @@ func TestALaterListSaysOtherConditions(t *testing.T) {
 func TestACorrectionNamesAProduct(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Discount,Limit\nTEA,10%,9\n"
-	w.hasAll(w.dryWith(file, "TEA:applicable_to=Matcha"), `"source_id":"Matcha"`, "!no product here")
+	w.hasAll(w.dryWith(file, "TEA:applicable_to=Matcha"), `"source_id":"Matcha"`, "!no product has")
 	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,name\nm-1,Matcha Bio\nc-1,Cup\nc-2,Cup\n"))
 	w.OK(err)
 	w.awaitJobs()
 	for _, column := range []string{"applicable_to", "except", "with_products", "without_products", "free_item"} {
 		w.hasAll(w.dryWith(file, "TEA:"+column+"=matcha bio").Review, `"m-1"`, "!doubt")
-		w.hasAll(w.dryWith(file, "TEA:"+column+"=Sencha").Review, `"doubt":"no product here`)
+		w.hasAll(w.dryWith(file, "TEA:"+column+"=Sencha").Review, `"doubt":"no product has`)
 	}
 	w.hasAll(w.dryWith(file, "TEA:applicable_to=m-1|Cup").Review, `"doubt":"several products`)
 }
@@ -131,7 +131,7 @@ func TestACorrectionNamesAProduct(t *testing.T) {
 func TestShopsBringFreeShippingAndFreeItems(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Usage Limit Per Code\nSHIP,-100.0,percentage,Free Shipping,shipping,4,\nTHREE,-100.0,percentage,Buy X Get Y,product,0,\n"
-	w.hasAll(w.dryWith(file), "some countries", "correct the row")
+	w.hasAll(w.dryWith(file), "limited by country", "correct the row")
 	if got := w.importedAs("", FormatCSV, file, wire.ImportHints{Drop: []string{"Type"}, Fix: []string{"line 3:one_free_of=3", "THREE:applicable_to=tea"}}); !strings.HasPrefix(got, "2 created") {
 		t.Fatal(got)
 	}

@@ -149,7 +149,7 @@ func TestALongLossIsCountedInFull(t *testing.T) {
 		t.Errorf("%d codes, %d listed", loss.Codes, len(loss.Rows))
 	}
 	accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Drop: []string{"discount class"}}}, file.String())
-	w.hasAll(accepted.Notes, "codes that come without Discount Class: 1001 (LONG-0, ")
+	w.hasAll(accepted.Notes, "codes imported without Discount Class: 1001 (LONG-0, ")
 	w.awaitJobs()
 	job, err := w.AsyncAction(w.Context(), w.Call, accepted.AsyncActionID)
 	w.OK(err)
@@ -163,7 +163,7 @@ func TestACardWithALimitOfUsesIsPointedOut(t *testing.T) {
 		t.Helper()
 		w.hasAll(w.dryWith("Code;Gutscheinart;Betrag;Nutzungslimit\nWERT50;Wertgutschein;50,00;"+limit+"\n", strings.Fields(fix)...), want...)
 	}
-	f("1", "", "after one purchase nobody can spend the rest", "cards with a limit of uses: 1")
+	f("1", "", "any balance left after one purchase cannot be spent", "cards with a usage limit: 1")
 	f("3", "", "after 3 purchases")
 	f("", "", "!limit of uses")
 	f("1", "WERT50:redemption_quantity=unlimited", "!limit of uses", `"codes_count":1`)
@@ -177,7 +177,7 @@ func TestUsesOfALimitAreOfferedAsSuch(t *testing.T) {
 		one, other, _ := strings.Cut(cells, ",")
 		w.hasAll(w.dry("", "Code;Rabatt;Einlösungen\nA-1;10%;"+one+"\nA-2;20%;"+other+"\n", "").Questions, want...)
 	}
-	const offered = "how often it was used, and how often it can be"
+	const offered = "the usage count and the usage limit"
 	f("3/100,0/1", offered)
 	f("3 von 100,2 / ∞", offered)
 	f("03/28,04/29", "!"+offered)
@@ -197,5 +197,5 @@ func TestAKindThatSaysFreeShippingIsNotAskedAbout(t *testing.T) {
 	f("Kostenloser Versand;5", `"kind":"kind"`)
 	f("Halber Versand;0", `"kind":"kind"`)
 	f("Prozentualer Rabatt;", "Betrag is empty")
-	w.hasAll(w.dry("", "line,code,reason,details\n5,A-1,left_out,is left out\n", "").Refused, "rows that were rejected")
+	w.hasAll(w.dry("", "line,code,reason,details\n5,A-1,left_out,is skipped\n", "").Refused, "report of rejected rows")
 }

@@ -18,14 +18,14 @@ func TestListsOfTillsAndSpreadsheets(t *testing.T) {
 	f("Code,Discount,Max uses\nDASH-5,10%,NaN\nDASH-6,10%, -   \n", `"rejected_count":2`)
 	f("Code,Discount,Max uses,Times used\nDASH-7,10%,-,NaN\nDASH-8,10%,2, -   \n", `"uses_left":2,"unlimited_count":1`)
 	f("Code,Discount,Valid Up To\nERP-1,10%,2099-03-31\n", `"expiration_date":"2099-04-01`)
-	f("Code,Discount,Validity stops\nERP-1,10%,2099-03-31\n", "these codes will never end without it", "the codes do not end by it")
+	f("Code,Discount,Validity stops\nERP-1,10%,2099-03-31\n", "the codes will never expire without it", "not an expiration date")
 	for _, name := range []string{"redemption_code", "Promotion code", "GAN", "\"Code\n(as printed)\""} {
 		f("id,"+name+",balance\n2003020297591186183,518822D87268C142,40.50\n", `"code":"518822D87268C142"`, `"refused":[]`, `!"questions"`)
 	}
 	f("code,expiration_date,points,partner_id,program_id\n0451-a0c2,2099-12-31,25.0,Corner Shop,Gift Cards\n", `"sum":"25.00 `)
-	f(`{"object": "list", "data": [{"id": "promo_1", "object": "promotion_code", "code": "FRIENDS"}]}`, "save it as CSV with its fields as columns")
-	f("coupon_code,coupon_type,coupon_amount\nGAMBIO-1,F,5.0000\n", "say --from none")
-	f("Code,Discount\n03/12/2026,5%\n12/34/5678,5%\n", `"codes_count":1`, "has the day 03/12/2026 for a code")
+	f(`{"object": "list", "data": [{"id": "promo_1", "object": "promotion_code", "code": "FRIENDS"}]}`, "convert it to CSV with its fields as columns")
+	f("coupon_code,coupon_type,coupon_amount\nGAMBIO-1,F,5.0000\n", "use --from none")
+	f("Code,Discount\n03/12/2026,5%\n12/34/5678,5%\n", `"codes_count":1`, "has the date 03/12/2026 as its code")
 	f("Code,Discount,Max uses,Currency\nBLANK-1,5%, , \n", `"codes_count":1`)
 }
 
@@ -56,12 +56,12 @@ func TestACardNeverBecomesADiscount(t *testing.T) {
 		t.Helper()
 		w.hasAll(w.dry("", file, ""), want...)
 	}
-	const none, empty = `"codes_count":0`, "Left is empty: write what the card has left"
+	const none, empty = `"codes_count":0`, "Left is empty: enter the remaining balance"
 	f("Voucher No.,What,Amount,Left\nGV-1,Gift voucher,$25.00,\n", none, empty, "!If it is a discount")
 	f("Voucher No.,What,Amount,Left,Max uses\nGV-1,Gift voucher,$25.00,,5\n", none, empty)
 	f("Voucher No.,Laji,Amount,Left\nGV-1,Lahjakortti,$25.00,-\n", none, `Left is \"-\"`, `If it is a discount, write \"$25.00 off\" under Amount`)
 	f("Codice;Tipo;Valore;Saldo\nBR-1;Buono regalo;150,00 $;\n", none, "Saldo is empty")
-	f("Code,What,Value\nGV-1,Gift voucher,$25.00\n", none, "call the column voucher_type", `"kind":"type"`)
+	f("Code,What,Value\nGV-1,Gift voucher,$25.00\n", none, "rename the column to voucher_type", `"kind":"type"`)
 	f("Code,metadata.What,Value\nGV-1,Gift voucher,$25.00\n", `"amount_off":2500`)
 	for _, row := range []string{",$5.00 off,,", "Discount,$5.00,,", "Codice sconto,$5.00,,", ",$5.00,,3", "Coupon,$5.00, -   ,", ",$5.00, $-   ,3"} {
 		f("Code,What,Value,Balance,Max uses\nOFF-1,"+row+"\n", `"amount_off":500`, `"rejected_count":0`)

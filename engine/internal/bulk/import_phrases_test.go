@@ -41,7 +41,7 @@ func TestCellsMayBePhrases(t *testing.T) {
 	f("5%", "1", "15.03.2098 bis 31.03.2098", `"start_date":"2098-03-15T00`, `"expiration_date":"2098-04-01T00`)
 	f("5%", "1", "n.v.t.", `"codes_count":1`, `!"expiration_date":"`)
 	f("5%", "1", "12 months from first use", `"codes_count":0`)
-	w.hasAll(w.dry("", "Code,Value,Expires\nP-1,5%,12 months\n", ""), "counts from a day that the row does not have")
+	w.hasAll(w.dry("", "Code,Value,Expires\nP-1,5%,12 months\n", ""), "is relative to a date that the row lacks")
 	w.hasAll(w.dryWith("Code,Value,Expires\nP-1,5%,12 months\n", "P-1:start_date=2098-03-15").Review, `"last_day":"2099-03-15"`)
 
 	const cards = "Card number,Balance,Sold on,Good for\nP-1,12.50,13/02/2098,12 months\nP-2,20.00,01/03/2098,6 months\n"
@@ -55,8 +55,8 @@ func TestACodeMovesInWithWhatItIsFor(t *testing.T) {
 	w.Product(`{"source_id":"boot","price":6000,"metadata":{"Dept":"SHOES "}}`)
 	const file = "Code,Value,Max uses,Good on\nSHOES,$5 off,9,shoes only\nDRY,10%,9,everything but Wine\nALL,10%,9,all\nCAPPED,50% (max $20),9,shoes\nTHREE,3 for 2,9,\nNOMUG,10%,9,\n"
 	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Good on": "collections"}), Fix: []string{"THREE:one_free_in_every=3", "NOMUG:except=mug"}}
-	w.hasAll(w.drySaying(file, hints), "the collection shoes is made with the import. It has the products that say so under Dept: 1 so far",
-		"the collection Wine is made with the import, and has no product yet", `"except":["mug"]`)
+	w.hasAll(w.drySaying(file, hints), "the collection shoes, with the products that have this value in Dept: 1 so far",
+		"the import creates the collection Wine, which has no products yet", `"except":["mug"]`)
 	if _, err := w.Offers.ProductCollection(w.Context(), w.Call, "shoes"); err == nil {
 		t.Error("a dry run has made a collection")
 	}
@@ -100,14 +100,14 @@ func TestWhatStandsBetweenAndBelowTheCodes(t *testing.T) {
 	for _, foot := range [...]string{"TOTAL RECORDS: 5", "TOTAL ISSUED: 5", "Total records 5"} {
 		w.hasAll(w.dry("", cards+foot+",47.30\n", ""), `"codes_count":5`, "left_out")
 	}
-	w.hasAll(w.dry("", cards+"ZZ-END,47.30\n", "").Review, "about as much as all cards above")
+	w.hasAll(w.dry("", cards+"ZZ-END,47.30\n", "").Review, "close to the total of all cards above")
 
 	const file = "Code,Type,Value,Left,Who for,Max uses\nG-1,Gift voucher,$25,$12.50,Test One,\nG-2,Gift voucher,$25,$25,two@shop.example,\nFLYERS,,,,,\n" +
 		"ALL5,Coupon,5%,,anyone,9\nOWN5,Coupon,5%,,Test Own (own@shop.example),1\nNEW5,Coupon,5%,,new customers,9\nBARE5,Coupon,5%,,,9\n"
 	answers := w.answerAll(file, map[string]string{"Who for": wire.MeansAddressed})
 	r := w.dry("", file, answers)
 	w.hasAll(r.Rejects, `"code":"FLYERS","reason":"left_out"`)
-	w.hasAll(r.Review, `Who for says \"new customers\", and anybody`, `!ALL5`, `!G-1`)
+	w.hasAll(r.Review, `Who for is \"new customers\", but anyone`, `!ALL5`, `!G-1`)
 	w.hasAll(r.First, `"email":"own@shop.example"`, `!"email":"two@`, `!Test One`)
 	if r = w.drySaying(file, wire.ImportHints{Answers: answers, Fix: []string{"ALL5:nonsense=1"}}); len(r.Refused) != 1 {
 		t.Error(r.Refused)

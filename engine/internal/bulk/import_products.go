@@ -30,15 +30,15 @@ func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNam
 		case known, index().None() && looksLikeID(said):
 			return said
 		case len(ids) == 1:
-			said, note = ids[0], fmt.Sprintf("%q is the product with the id %s", said, ids[0])
+			said, note = ids[0], fmt.Sprintf("%q is the product with ID %s", said, ids[0])
 		case len(ids) > 1:
-			note = fmt.Sprintf("several products are called %q: write the id of one, such as %s", said, ids[0])
+			note = fmt.Sprintf("several products are named %q: use a product ID, such as %s", said, ids[0])
 			out.doubts[said] = note
 		case index().None():
-			note = fmt.Sprintf("there are no products here yet, so %q counts only where an order has this id. If it is a name, import the products first", said)
+			note = fmt.Sprintf("the project has no products yet, so %q only matches order items with this ID. If it is a name, import the products first", said)
 			out.doubts[said] = note
 		default:
-			note = fmt.Sprintf("no product here has the id or the name %q: it counts only where an order has this id", said)
+			note = fmt.Sprintf("no product has the ID or name %q: it only matches order items with this ID", said)
 			out.doubts[said] = note
 		}
 		if !slices.Contains(out.notes, note) {

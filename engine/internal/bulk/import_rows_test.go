@@ -70,11 +70,11 @@ func TestSingleRowsAreCorrectedBesideTheFile(t *testing.T) {
 	if !slices.Equal(lines, []int{2, 3, 4, 5, 6, 8}) {
 		t.Errorf("rows to look at: %v", lines)
 	}
-	for fix, want := range map[string]string{"FIVER": "not understood", "FIVER:maybe": "not understood", "TENNER:off": "names no row", "FIVER:colour=red": "names no column"} {
+	for fix, want := range map[string]string{"FIVER": "is invalid", "FIVER:maybe": "is invalid", "TENNER:off": "matches no row", "FIVER:colour=red": "has an unknown column"} {
 		w.hasAll(try(fix).Refused, want)
 	}
-	w.hasAll(try("FIVER:Expires=01/02/2099").Review[0], "may be two days")
-	w.hasAll(try("line 9:skip"), `"code":"CARD-4","rejected":"line 9: is left out by your correction"`)
+	w.hasAll(try("FIVER:Expires=01/02/2099").Review[0], "is an ambiguous date")
+	w.hasAll(try("line 9:skip"), `"code":"CARD-4","rejected":"line 9: is skipped by your correction"`)
 
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"fiver:min spend=10", "FIVER:minimum_order_amount=60", "AMICA:redemption_per_customer=1",
 		"COFFEE:Value=3.20 USD", "CARD-1:off", "line 6:on", "CARD-2:expiration_date=31/01/2099", "line 8:code=120000000017"}}}, file)

@@ -40,12 +40,12 @@ func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 // server that gave it, and nowhere else.
 func (e *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
 	if len(row.ValidationRules) > 0 && !row.Conditions.Empty() {
-		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "is there beside conditions in other columns: put all into the rule")
+		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "cannot be combined with conditions in other columns: move them into the rule")
 	}
 	err := e.offers.CheckOwnTerms(c, row)
 	if core.IsKey(err, wire.KeyNotFound) || core.IsKey(err, wire.KeyResourceNotFound) {
 		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "is "+row.ValidationRules[0]+
-			", and no rule here has this id: make the same rule on this server, and write its id")
+			", but no rule has this ID: create the rule on this server and use its ID")
 	}
 	return err
 }

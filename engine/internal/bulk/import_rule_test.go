@@ -83,9 +83,9 @@ func TestADryRunRefusesWhatTheImportRefuses(t *testing.T) {
 			t.Errorf("%s: %s", file, got)
 		}
 	}
-	f(FormatCSV, "Code,Redemption Per Customer,Redemption Quantity,Redeemed Quantity\nA-1,1,50,37\nA-2,1,50,0\n", "those who used it")
-	f(FormatCSV, "Code,Validation Rules\nB-1,val_20075a9q4ncy6wz2\nB-2,\n", "make the same rule on this server")
-	f(FormatJSON, `[{"code":"C-1","holder_id":"cust_99"},{"code":"C-2","holder_id":"ann"}]`, "an id of another server")
+	f(FormatCSV, "Code,Redemption Per Customer,Redemption Quantity,Redeemed Quantity\nA-1,1,50,37\nA-2,1,50,0\n", "past users")
+	f(FormatCSV, "Code,Validation Rules\nB-1,val_20075a9q4ncy6wz2\nB-2,\n", "create the rule on this server")
+	f(FormatJSON, `[{"code":"C-1","holder_id":"cust_99"},{"code":"C-2","holder_id":"ann"}]`, "an ID from another server")
 }
 
 // Without this a code that was deleted and comes again, with the uses that it had in another shop, takes 5 euros off

@@ -104,7 +104,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 	says("cards", "code,gift amount\nCENTS-1,50\nCENTS-2,12.50\n", "2 created")
 	left("CENTS-1", 5000)
 	left("CENTS-2", 1250)
-	says("cards", "code,gift amount\nSUM-1,5000\nSUM-2,2500\nTotal,7500\n", "2 created", "is the sum of the rows above")
+	says("cards", "code,gift amount\nSUM-1,5000\nSUM-2,2500\nTotal,7500\n", "2 created", "is the total of the rows above")
 	for _, line := range []string{"Total,", "Summe,", "Subtotal,", "2 codes,"} {
 		says("offers", "Code,Channel\nNOTED"+line+"a\nNOTED-2"+line+"a\n"+line+"\n", "2 created", "a note")
 	}
@@ -113,7 +113,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 	says("cards", `[{"code":"ITEM-1","gift":{"amount":5000,"balance":1000}},{"code":"ITEM-2","redemption":{"quantity":null,"redeemed_quantity":1}},
 		{"code":"ITEM-3","expires_at":"2199-01-01"},{"code":"ITEM-4","status":"DISABLED"},{"validation_rules_assignments":{"total":1},"code":"ITEM-5"},
 		{"code":"ITEM-6","gift":{"amount":5000,"balance":5000},"redemption":{"quantity":null,"redeemed_quantity":0},"object":"voucher",
-		"validation_rules_assignments":{"object":"list","data":[],"total":0}}]`, "2 created", "2,ITEM-2,", "nobody says what is left", "3,ITEM-3,", "4,ITEM-4,", "5,ITEM-5,")
+		"validation_rules_assignments":{"object":"list","data":[],"total":0}}]`, "2 created", "2,ITEM-2,", "remaining balance is unknown", "3,ITEM-3,", "4,ITEM-4,", "5,ITEM-5,")
 	says("cards", "\ufeff"+`[{"code":"MARK-1"}]`, "1 created")
 	for i, in := range []encoding.Encoding{unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), charmap.Windows1252} {
 		saved, err := in.NewEncoder().String(fmt.Sprintf(`[{"code":"SAVED-%d","category":"Für Gäste"}]`, i))

@@ -10,11 +10,11 @@ import (
 func TestListsAsShopsWriteThem(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, c := range [][2]string{
-		{"code,discount,redeemed_amount\nRA-1,$50,$50\n", "money was spent"},
-		{"code,discount,applies to\nAP-1,10%,shoes\n", "may limit"},
-		{"code,discount,conditions\nCO-1,10%,from 100 EUR\n", "may limit"},
+		{"code,discount,redeemed_amount\nRA-1,$50,$50\n", "an amount spent"},
+		{"code,discount,applies to\nAP-1,10%,shoes\n", "may affect the code's limits"},
+		{"code,discount,conditions\nCO-1,10%,from 100 EUR\n", "may affect the code's limits"},
 		{"code,discount,limit\nQU-1,10%,?\n", "limit is"},
-		{"code,discount,minimum_order_amount\nEU-1,5 EUR,20 EUR\n", "conditions on orders, which are in USD"},
+		{"code,discount,minimum_order_amount\nEU-1,5 EUR,20 EUR\n", "USD, the currency of order conditions"},
 		{"code,discount\n\"=HYPERLINK(\"\"http://x\"\",\"\"y\"\")\",10%\n", "formula"},
 	} {
 		if got := w.imported("", FormatCSV, c[0]); !strings.Contains(got, c[1]) || strings.HasPrefix(got, "1 created") {

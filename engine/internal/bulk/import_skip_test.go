@@ -35,7 +35,7 @@ func TestACodeIsLeftOutWithAllItsRows(t *testing.T) {
 			if how.Skip == nil {
 				how.Answers = w.answerAll(file, map[string]string{wire.QuestionBalance: wire.MeansSkip})
 			}
-			w.hasAll(w.drySaying(file, how), `"codes_count":1,`, `"refused":[]`, "stands in another row")
+			w.hasAll(w.drySaying(file, how), `"codes_count":1,`, `"refused":[]`, "has the same code as another row")
 			if got := w.importedAs("", FormatCSV, file, how); !strings.HasPrefix(got, "1 created\n") || strings.Contains(got, "OTHER") {
 				t.Errorf("%s: %s", file, got)
 			}
@@ -51,6 +51,6 @@ func TestACodeIsLeftOutWithAllItsRows(t *testing.T) {
 	w := newWorld(t, 1)
 	const twice = "Code,Discount,Limit\nMOIN,10%,5\nmoin,12%,5\n"
 	w.hasAll(w.dryWith(twice).Questions, `"value":"10%"`, `"value":"12%"`)
-	w.hasAll(w.dryWith(twice, "line 2:skip"), `"codes_count":1,`, "it comes in by this one")
+	w.hasAll(w.dryWith(twice, "line 2:skip"), `"codes_count":1,`, "so this row is imported")
 	w.hasAll(w.dryWith(twice, "MOIN:skip"), `"codes_count":0,`)
 }

@@ -19,7 +19,7 @@ func TestACardAmongDiscountsKeepsWhatItHasSpent(t *testing.T) {
 		file := list(column, cell)
 		w.hasAll(w.drySaying(file, wire.ImportHints{Answers: w.answerAll(file, once), Fix: strings.Fields(fix)}), want...)
 	}
-	const thirty, untold = `"sum":"30.00 USD"`, "nobody says what is left"
+	const thirty, untold = `"sum":"30.00 USD"`, "remaining balance is unknown"
 	f("Eingelöst", "20,00 $", "", thirty, `"rejected_count":0`, `"field":"spent"`, `"redeemed_quantity":12`)
 	f("Eingelöst", "20,00", "", thirty)
 	f("Eingelöst", "20,-", "", thirty)
@@ -51,7 +51,7 @@ func TestACorrectionPartsNamesAtCommas(t *testing.T) {
 		f(column+"=boot-1, boot-2|boot-3,", `"boot-1"`, `"boot-2"`, `"boot-3"`)
 	}
 	f("applicable_to=boot-1; boot-2", `"boot-1"`, `"boot-2"`)
-	f("free_item=coffee, tea", "must name one product")
+	f("free_item=coffee, tea", "must be a single product")
 	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,name\nt-1,\"Tea, green\"\n\"c,1\",Cup\n"))
 	w.OK(err)
 	w.awaitJobs()

@@ -33,7 +33,7 @@ func TestTheDefaultColumnsOfAnExportSayLittle(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "code,voucher_type,value,discount_type\nA-1,DISCOUNT_VOUCHER,10,PERCENT\n"
 	job, _, err := w.ImportFile(t.Context(), w.Call, &ImportRequest{Format: FormatCSV}, strings.NewReader(file))
-	if w.OK(err); job.Notes == nil || !strings.Contains(strings.Join(*job.Notes, "; "), "all codes are as new ones") {
+	if w.OK(err); job.Notes == nil || !strings.Contains(strings.Join(*job.Notes, "; "), "all codes are imported as new") {
 		t.Errorf("%+v", job)
 	}
 	w.awaitJobs()

@@ -130,7 +130,7 @@ func (j *jobRunner) Finish(ctx context.Context, f *catalog.JobFinish) error {
 		return err
 	}
 	if err := j.e.offers.NoteIssued(ctx, f); err != nil { // the codes are there: the job has ended in any case
-		j.e.core.Log.Error("the audit log lacks what is on the cards that a job has made", "job", f.Job, "error", err)
+		j.e.core.Log.Error("failed to record a job's card balances in the audit log", "job", f.Job, "error", err)
 	}
 	_, err := j.e.core.Change(ctx, catalog.Header{NotAfter: j.e.core.NotAfter()}, f)
 	return err
@@ -199,9 +199,9 @@ type ImportFormat = string
 func spoolError(c *core.Call, err error, format ImportFormat, limit int64) *wire.Error {
 	switch {
 	case errors.Is(err, jobs.ErrUploadTooLarge):
-		text := fmt.Sprintf("The limit of a file in %s is %d bytes", strings.ToUpper(format), limit)
+		text := fmt.Sprintf("The size limit for %s files is %d bytes", strings.ToUpper(format), limit)
 		if format == FormatJSON {
-			text += fmt.Sprintf(", of one in CSV %d", coupon.UploadBytesMax)
+			text += fmt.Sprintf(", and for CSV files %d", coupon.UploadBytesMax)
 		}
 		return core.Fail(c, wire.KeyPayloadTooLarge, text)
 	case errors.Is(err, jobs.ErrTooManyUploads):
@@ -209,7 +209,7 @@ func spoolError(c *core.Call, err error, format ImportFormat, limit int64) *wire
 	case errors.Is(err, jobs.ErrClosed):
 		return core.Fail(c, wire.KeyDraining, "")
 	case diskspace.IsFull(err):
-		return core.Fail(c, wire.KeyDiskFull, "There is no room for the file")
+		return core.Fail(c, wire.KeyDiskFull, "There is not enough disk space for the file")
 	}
 	return core.AsWire(c, err)
 }

@@ -78,9 +78,9 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 		case err != nil:
 			return 0, err
 		case req.Selection != "" && found.Selection != req.Selection:
-			return 0, core.Fail(&c, wire.KeyOutdatedCopy, fmt.Sprintf("Other codes match by now: %d would be changed. Look at them again", found.Changed))
+			return 0, core.Fail(&c, wire.KeyOutdatedCopy, fmt.Sprintf("The matching codes have changed: %d would be updated. Preview the change again", found.Changed))
 		case found.Changed == 0:
-			return 0, core.Fail(&c, wire.KeyNotFound, "No code that matches would be changed")
+			return 0, core.Fail(&c, wire.KeyNotFound, "No matching code would be changed")
 		}
 		if why := e.roomToChange(found.Changed); why != "" && !req.Delete {
 			return 0, core.Fail(&c, wire.KeyCapacity, why)
@@ -159,9 +159,9 @@ func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 	filtered := len(req.Filters) > 0 || req.Search != "" || req.CampaignID != ""
 	switch {
 	case filtered == req.All:
-		return nil, core.Field(c, wire.KeyInvalidPayload, "all", "must be true where neither filters nor search nor campaign_id say which codes are meant, and only there")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "all", "must be true if, and only if, filters, search and campaign_id are all omitted")
 	case req.Delete == (m.set != wire.CodeFields{}):
-		return nil, core.Field(c, wire.KeyInvalidPayload, "change", "must say what is to change, or delete must be true")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "change", "must specify a change unless delete is true")
 	}
 	e.offers.SettleDaysOf(m.p, nil, &m.set.StartDate.Value, &m.set.ExpirationDate.Value)
 	start, starts := m.set.StartDate.Get()
@@ -183,7 +183,7 @@ func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 	if at, _, ok := strings.Cut(req.Selection, "."); ok { // what was made since the preview is not meant
 		before, err := strconv.ParseInt(at, 10, 64)
 		if err != nil || before <= 0 {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "selection", "is not that of a preview")
+			return nil, core.Field(c, wire.KeyInvalidPayload, "selection", "does not match a preview")
 		}
 		m.query.Before = wire.Time(before)
 	}
@@ -212,7 +212,7 @@ func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPre
 			}
 		}
 		if found.Matched > matchingMax {
-			return nil, core.Fail(m.c, wire.KeyQueryTooLarge, fmt.Sprintf("More than %d codes match: say more exactly which are meant, or change their campaign", matchingMax))
+			return nil, core.Fail(m.c, wire.KeyQueryTooLarge, fmt.Sprintf("More than %d codes match: narrow the filter, or update their campaign", matchingMax))
 		}
 		if !list.HasMore {
 			break
@@ -313,7 +313,7 @@ func (e *Bulk) matchingChange(c *core.Call, text []byte) (r readRow, err error) 
 			return nil
 		case was:
 		default:
-			return core.Fail(&c, wire.KeyOutdatedCopy, "Somebody has changed it meanwhile")
+			return core.Fail(&c, wire.KeyOutdatedCopy, "It has been modified since")
 		}
 		_, err = e.offers.UpdateVoucher(ctx, c, row.ID, &wire.VoucherUpdate{Active: set.Active, StartDate: set.StartDate, ExpirationDate: set.ExpirationDate, Redemption: set.Redemption})
 		return err
@@ -344,11 +344,11 @@ func (e *Bulk) matchingDeletion(c *core.Call, text []byte) (r readRow, err error
 // undoMatching puts back what such a job has changed. Codes that somebody has changed since stay.
 func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job) (*wire.Accepted, error) {
 	if !e.isUndoable(job) {
-		return nil, core.Fail(c, wire.KeyNotSupported, fmt.Sprintf("Only the newest %d such changes can be undone", jobs.UndoableMax))
+		return nil, core.Fail(c, wire.KeyNotSupported, fmt.Sprintf("Only the last %d bulk changes can be undone", jobs.UndoableMax))
 	}
 	if !e.core.IsAlone() {
 		if err := e.newestSpooled(ctx, job.Spool, 0); err != nil {
-			return nil, core.Fail(c, wire.KeyUnavailable, "What was there before is on another node, which does not answer. Ask again later")
+			return nil, core.Fail(c, wire.KeyUnavailable, "The previous values are on an unreachable node. Try again later")
 		}
 	}
 	defer e.Jobs.wake()
@@ -361,7 +361,7 @@ func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 		}
 		err = e.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
 			if len(row.Cells) != len(matchingHeader) {
-				return core.Fail(c, wire.KeyInternalError, "The list of what was changed cannot be read")
+				return core.Fail(c, wire.KeyInternalError, "The list of changes cannot be read")
 			}
 			if err := e.offers.MayRestoreCard(c, row.Cells[0], row.Cells[3]); err != nil {
 				return err
@@ -393,6 +393,6 @@ func (m *matching) note(ctx context.Context, job string) {
 	}
 	body := &catalog.Note{Project: c.Caller.Project, Event: event, Object: job, Of: "matching " + job, Changes: changes}
 	if err := e.offers.NoteOnce(ctx, c, e.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		e.core.Log.Error("the audit log lacks what a job makes of codes", "job", job, "error", err)
+		e.core.Log.Error("failed to record a bulk change in the audit log", "job", job, "error", err)
 	}
 }

@@ -43,7 +43,7 @@ func pinsUntil(job *catalog.Job) int64 {
 
 // drawsNoPIN refuses to draw the PIN of a row: no answer would have it.
 func drawsNoPIN(c *core.Call) error {
-	return core.Field(c, wire.KeyNotSupported, "draw_pin", "is for codes that are generated, and for one code at a time. A list brings each PIN along, as pin")
+	return core.Field(c, wire.KeyNotSupported, "draw_pin", "is only for generated codes and single codes. In an import, provide each PIN as pin")
 }
 
 // checkRowPIN returns when the PIN of a row can be written.
@@ -97,13 +97,13 @@ func (e *Bulk) jobWithPINs(ctx context.Context, c *core.Call, id string) (*catal
 	}
 	switch until := pinsUntil(job); {
 	case !offers.GivesFreely(c):
-		err = core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" makes no cards with money or points, and reads no PINs")
+		err = core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance or read PINs")
 	case job.FinishedAt == 0:
-		err = core.Fail(c, wire.KeyNotFound, "The job has not ended. Its PINs are there when it has")
+		err = core.Fail(c, wire.KeyNotFound, "The job is still running. Its PINs are available when it finishes")
 	case until == 0:
-		err = core.Fail(c, wire.KeyNotFound, "The job has drawn no PINs: generate codes with draw_pin")
+		err = core.Fail(c, wire.KeyNotFound, "The job generated no PINs: generate codes with draw_pin")
 	case e.core.Clock.UnixMilli() >= until:
-		err = core.Fail(c, wire.KeyNotFound, "The PINs were told until "+coupon.FormatInstant(until)+". Undo the job, and generate other codes")
+		err = core.Fail(c, wire.KeyNotFound, "The PINs were available until "+coupon.FormatInstant(until)+". Undo the job and generate new codes")
 	}
 	return p, job, err
 }

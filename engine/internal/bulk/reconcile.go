@@ -121,7 +121,7 @@ func (e *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (t
 	case k.RolledBack && (k.BackOnly || k.Key == ""):
 		return true, nil // neither was the code used, nor has it to be given back. A key must not redeem any more
 	case k.BackOnly:
-		return false, fmt.Errorf("%d were given back of a redemption that is not there: the list needs that, too", k.GivenBack)
+		return false, fmt.Errorf("%d were refunded from an unknown redemption: add the redemption to the file", k.GivenBack)
 	}
 	if err := e.isAnother(ctx, c, k, v.Code); err != nil {
 		return false, err
@@ -141,7 +141,7 @@ func (e *Bulk) listedVoucher(ctx context.Context, c core.Call, code string) (*wi
 	if known := new(wire.Error); errors.As(err, &known) && known.Key == wire.KeyNotFound {
 		err = fmt.Errorf("%w: %w", ErrNoCode, err)
 		if _, isID := e.core.Secret.ParseID(coupon.PrefixVoucher, code); isID {
-			err = fmt.Errorf("%w. A code that is issued again has another id: name it by its text, which exports have as voucher_code", err)
+			err = fmt.Errorf("%w. A reissued code has a new ID: use the code itself (voucher_code in exports)", err)
 		}
 	}
 	return v, err
@@ -179,10 +179,10 @@ func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, c
 		case k.ID != "" && !e.listed.isFree(u.Now, row):
 			return false
 		case k.differs(u):
-			other = fmt.Errorf("the order %s has taken %d from this card, not %d: if it was paid twice, list both payments, each with a redemption_id",
+			other = fmt.Errorf("the order %s charged %d to this card, not %d: if it was paid twice, list both payments, each with a redemption_id",
 				k.Order, u.Amount.Value, k.Credits)
 		case u.Status == wire.StatusRolledBack && !k.BackOnly && !k.BackLater && !k.RolledBack && k.GivenBack == 0:
-			other = fmt.Errorf("the redemption on the order %s was given back: list that refund, too, or if this is another redemption, both, each with a redemption_id", k.Order)
+			other = fmt.Errorf("the redemption on the order %s was refunded: list the refund too or, if this is a different redemption, list both, each with a redemption_id", k.Order)
 		default:
 			return true
 		}
@@ -194,7 +194,7 @@ func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, c
 	case found == nil:
 		return nil, other
 	case found.ByID && k.differs(found):
-		return nil, fmt.Errorf("the redemption has taken %d from this card, not %d", found.Amount.Value, k.Credits)
+		return nil, fmt.Errorf("the redemption charged %d to this card, not %d", found.Amount.Value, k.Credits)
 	}
 	e.listed.take(found.Now, row)
 	return found, nil
@@ -212,7 +212,7 @@ func (e *Bulk) isAnother(ctx context.Context, c core.Call, k *KnownRedemption, c
 	if unlisted == nil {
 		return err
 	}
-	return fmt.Errorf("the order %s has the redemption %s of this code already: list that before this one, and if the order was changed since, a refund of all of it", k.Order, unlisted.ID)
+	return fmt.Errorf("the order %s already has the redemption %s of this code: list that one first, and its full refund if the order has changed since", k.Order, unlisted.ID)
 }
 
 // row tells a row from others of the same order. Without an id it may be any of them.
@@ -259,13 +259,13 @@ func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemptio
 	missing := k.GivenBack - r.RolledBackAmount.Or(0)
 	switch {
 	case isCard(r.Voucher) && k.GivenBack > r.Amount.Or(k.GivenBack):
-		return false, fmt.Errorf("%d were given back of a redemption that took %d", k.GivenBack, r.Amount.Value)
+		return false, fmt.Errorf("%d were refunded from a redemption of %d", k.GivenBack, r.Amount.Value)
 	case r.Status != wire.StatusRolledBack && k.BackInAll > 0 && k.BackInAll < r.RolledBackAmount.Or(0):
-		return false, fmt.Errorf("%d were given back of it before, and the list has %d in all: list all its refunds, also those for goods that came back", r.RolledBackAmount.Value, k.BackInAll)
+		return false, fmt.Errorf("%d were already refunded, but the file totals %d: list all its refunds, including those for returned items", r.RolledBackAmount.Value, k.BackInAll)
 	case r.Status == wire.StatusRolledBack, !k.RolledBack && missing <= 0:
 		return true, nil
 	case !k.RolledBack && !isCard(r.Voucher):
-		return false, fmt.Errorf("%d were given back of a discount, as for goods that came back: return them when the server runs", k.GivenBack)
+		return false, fmt.Errorf("%d were refunded from a discount, which suggests returned items: record the return once the server is running", k.GivenBack)
 	case !apply:
 		return false, nil
 	case !k.RolledBack:
@@ -289,14 +289,14 @@ func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 	case err != nil:
 		return false, err
 	case !isCard(v):
-		return false, fmt.Errorf("%s is no card", v.Code)
+		return false, fmt.Errorf("%s is not a card", v.Code)
 	case v.Gift != nil && k.Currency != "" && k.Currency != v.Gift.Currency:
 		return false, fmt.Errorf("the card is in %s, not in %s", v.Gift.Currency, k.Currency)
 	}
 	source := cmp.Or(k.Source, k.Key)
 	amount, there, err := e.offers.KnownEntry(ctx, c, v.Code, k.ID, source, k.Key)
 	if there && amount.Or(k.Amount) != k.Amount {
-		return false, fmt.Errorf("the ledger of the card has it with %d, not with %d", amount.Value, k.Amount)
+		return false, fmt.Errorf("the card's ledger records %d, not %d", amount.Value, k.Amount)
 	}
 	if !there && err == nil && k.Oldest != 0 && k.Oldest < v.CreatedAt && k.Source == "" {
 		there, err = e.isFirstAmount(ctx, c, v.Code, k.Amount)
@@ -326,7 +326,7 @@ func (e *Bulk) isFirstAmount(ctx context.Context, c core.Call, card string, amou
 		page.Cursor, more = ledger.NextCursor, ledger.HasMore
 	}
 	if first != 0 && first != amount {
-		return false, fmt.Errorf("the card was sold with %d, and was issued again with %d: change its balance by the difference, and leave this row out", amount, first)
+		return false, fmt.Errorf("the card was sold with %d but reissued with %d: adjust its balance by the difference and remove this row", amount, first)
 	}
 	return first == amount, nil
 }

@@ -31,7 +31,7 @@ func (e *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 		return core.Missing(&c, "async_action", id)
 	}
 	if err := e.newestRejects(ctx, job); err != nil {
-		return core.Fail(&c, wire.KeyUnavailable, "The list of rejected rows is on another node, which does not answer. Ask again later")
+		return core.Fail(&c, wire.KeyUnavailable, "The list of rejected rows is on an unreachable node. Try again later")
 	}
 	out := csv.NewWriter(e.offers.WhileOpen(&c, w))
 	if err := out.Write(rejectsHeader); err != nil {

@@ -52,7 +52,7 @@ func (e *Bulk) roomFor(need, codes, commands int64, campaigns int) string {
 	if need <= left {
 		return ""
 	}
-	return fmt.Sprintf("The codes take %s of memory, and %s are left for them beside what redemptions need. %s", mebibytes(need), mebibytes(left), jobs.MoreMemory)
+	return fmt.Sprintf("The codes need %s of memory, but only %s is available outside the reserve for redemptions. %s", mebibytes(need), mebibytes(left), jobs.MoreMemory)
 }
 
 // withChunks adds to what codes need the records of their chunks, and a little, since shards do not get the same
@@ -67,7 +67,7 @@ func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<2
 // sharesRoom lets the log follow the rule, as soon as all nodes know it. Until then the shards decide as before.
 func (e *Bulk) sharesRoom(ctx context.Context) {
 	if err := e.core.VersionFor(ctx, shard.RoomVersion); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		e.core.Log.Debug("redemptions have no share of the memory yet", "error", err)
+		e.core.Log.Debug("failed to reserve memory for redemptions", "error", err)
 	}
 }
 
@@ -80,17 +80,17 @@ func (e *Bulk) roomToChange(codes int64) string {
 		left += max(0, m.Budget-m.Logical)
 	}
 	if need := codes * shard.ChangeBytes; need > left {
-		return fmt.Sprintf("To change %d codes takes %s more memory for a day, and %s are left. %s", codes, mebibytes(need), mebibytes(left), jobs.MoreMemory)
+		return fmt.Sprintf("Updating %d codes needs %s more memory for a day, but only %s is available. %s", codes, mebibytes(need), mebibytes(left), jobs.MoreMemory)
 	}
 	return ""
 }
 
 // waitsForRoom is why a job that deletes codes stands still. It is let in whatever the memory holds, and goes on by
 // itself: who wants a wrong list gone can do nothing better.
-const waitsForRoom = "The memory is full. The rest is deleted when records of a day ago have left it; until then these codes work unless you switch their campaign off. " + jobs.MoreMemory
+const waitsForRoom = "The memory is full. Deletion resumes when records older than a day are archived; until then the remaining codes are valid unless you disable their campaign. " + jobs.MoreMemory
 
 // withdrawnUntilRoom is waitsForRoom where the codes are out of use meanwhile.
-const withdrawnUntilRoom = "The memory is full. The codes that are left to delete are refused already. They are deleted when records of a day ago have left it. " + jobs.MoreMemory
+const withdrawnUntilRoom = "The memory is full. The remaining codes are already declined, and will be deleted when records older than a day are archived. " + jobs.MoreMemory
 
 // waitForRoom returns why a job that deletes codes stands still.
 func waitForRoom(c *core.Call, job *catalog.Job) error {
@@ -126,9 +126,9 @@ func (e *Bulk) WarnOfRoom() {
 		if g.State.RoomForMany() > 0 {
 			continue
 		}
-		text := "the memory is nearly full: no more codes are imported or generated, and redemptions go on while there is room. "
+		text := "the memory is nearly full: imports and code generation are blocked; redemptions continue while memory is available. "
 		if g.State.IsFull() {
-			text = "the memory is full: new codes and redemptions are refused. "
+			text = "the memory is full: new codes and redemptions are rejected. "
 		}
 		m := g.State.Memory()
 		e.core.Log.Warn(text+jobs.MoreMemory, "shard", g.Index, "held_bytes", m.Logical, "budget_bytes", m.Budget)

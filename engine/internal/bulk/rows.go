@@ -65,7 +65,7 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 	c.RequestID = job.ID
 	k, text, err := rowKindOf(job.Kind), row.Object, error(nil)
 	if k.read == nil {
-		err = core.Fail(&c, wire.KeyNotSupported, "This version does not know the job "+job.Kind)
+		err = core.Fail(&c, wire.KeyNotSupported, "This version does not support the job type "+job.Kind)
 	} else if text == nil {
 		text, err = j.e.objectOfCells(&c, &k, row)
 	}
@@ -126,7 +126,7 @@ func (e *Bulk) customerRow(c *core.Call, row []byte) (r readRow, err error) {
 	if req.ID != "" || req.SourceID != "" || req.Email != "" || req.Phone != "" {
 		c.Key = ""
 	} else if req.Name == "" {
-		return r, core.Field(c, wire.KeyInvalidPayload, "source_id", "is required, or one of id, email, phone and name")
+		return r, core.Field(c, wire.KeyInvalidPayload, "source_id", "is required unless id, email, phone or name is set")
 	}
 	said := *req
 	if said.ID = ""; req.ID != "" {

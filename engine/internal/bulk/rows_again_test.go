@@ -52,7 +52,7 @@ func TestRowsOfAnyTable(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	accepted, err := w.ImportRows(ctx, w.Call, wire.AsyncCustomersImport, FormatCSV, strings.NewReader("Our customers\r\n\r\nSource_ID;Name;Stadt\r\nk1;J\xfcrgen;K\xf6ln\r\n;;\r\n"))
 	w.OK(err)
-	if accepted.Notes == nil || strings.Join(*accepted.Notes, "; ") != "read as Windows-1252; 1 row above the header left out" {
+	if accepted.Notes == nil || strings.Join(*accepted.Notes, "; ") != "read as Windows-1252; 1 row above the header skipped" {
 		t.Errorf("%+v", accepted.Notes)
 	}
 	w.awaitJobs()

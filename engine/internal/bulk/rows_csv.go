@@ -36,21 +36,21 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 			metadata = append(metadata, metadataName(cell))
 		}
 		if first, twice := seen[name]; twice {
-			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "A column is there twice: "+strconv.Quote(first)+" and "+strconv.Quote(cell))
+			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "Duplicate column: "+strconv.Quote(first)+" and "+strconv.Quote(cell))
 		}
 		seen[name] = cell
 	}
-	const parted = ". Cells are parted by commas, semicolons, tabs or |; the first one of the header is "
+	const parted = ". Separate cells with commas, semicolons, tabs or |; the first header cell is "
 	for _, need := range k.needs {
 		if !known[need] && len(known) > 0 {
-			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no column "+need+", by which each row is known. If it is an export, choose this column, too: --fields "+need+","+header[0])
+			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no column "+need+", which identifies each row. If it is an export, include this column: --fields "+need+","+header[0])
 		}
 		if !known[need] {
 			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no column "+need+parted+strconv.Quote(header[0]))
 		}
 	}
 	if len(known) == 0 {
-		return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no column that is known, such as source_id"+parted+strconv.Quote(header[0]))
+		return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no recognized column, such as source_id"+parted+strconv.Quote(header[0]))
 	}
 	return metadata, secret, nil
 }
@@ -94,7 +94,7 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 		case own && reported(header[i]) || unit != "" && header[i] == priceUnit:
 		case column.As == heading.Money && unit == wire.AmountsMinor:
 			if !json.Valid([]byte(cell)) {
-				return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "must be as the export has it, in minor units")
+				return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "must be in minor units, as in the export")
 			}
 			object[column.Member] = json.RawMessage(cell)
 		case own && column.As == heading.Day:
@@ -110,13 +110,13 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 		default:
 			name := metadataName(header[i])
 			if name == "" {
-				return nil, core.Fail(c, wire.KeyInvalidPayload, "A cell stands in a column without a name")
+				return nil, core.Fail(c, wire.KeyInvalidPayload, "A cell is in a column without a name")
 			}
 			metadata[name] = schema.FromText(name, cell)
 		}
 	}
 	if email, _ := object["email"].(string); email != "" && object["id"] == nil && coupon.EmailName(email, false) == "" { // with an id another server had it
-		return nil, core.Field(c, wire.KeyInvalidPayload, "email", "is "+strconv.Quote(email)+", which is no e-mail address: write one like ann@shop.example, or nothing")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "email", "is "+strconv.Quote(email)+", which is not an email address: use one like ann@shop.example, or leave it empty")
 	}
 	return joinObject(object, metadata, address)
 }
@@ -192,7 +192,7 @@ func valueOf(c *core.Call, r *heading.Column, cell, currency, dates string) (any
 	case heading.Money:
 		unit, err := coupon.ParseCurrency(currency)
 		if err != nil {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is no currency of ISO 4217")
+			return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
 		}
 		amount, wrong := wire.MajorAmount(cell, unit.String())
 		if wrong != "" {

@@ -30,9 +30,9 @@ func TestRowsOfASpreadsheet(t *testing.T) {
 		t.Errorf("%v %+v %+v", err, boot, sku)
 	}
 	for _, refused := range []struct{ kind, file, want string }{
-		{wire.AsyncCustomersImport, "Source_ID:Name\na:b\n", "parted by"},
+		{wire.AsyncCustomersImport, "Source_ID:Name\na:b\n", "Separate cells with"},
 		{wire.AsyncCustomersImport, "Source_ID;E-Mail;email\na;b;c\n", "twice"},
-		{wire.AsyncProductsImport, "source_id:name\na:b\n", "parted by"},
+		{wire.AsyncProductsImport, "source_id:name\na:b\n", "Separate cells with"},
 	} {
 		_, err := w.ImportRows(ctx, w.Call, refused.kind, FormatCSV, strings.NewReader(refused.file))
 		if err == nil || !strings.Contains(err.Error(), refused.want) {

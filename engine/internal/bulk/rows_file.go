@@ -137,7 +137,7 @@ func (f *rowsFile) readHeader(c *core.Call, k *rowKind) {
 		return
 	}
 	if r.MetadataColumns = append(r.MetadataColumns, metadata...); len(secret) > 0 {
-		r.Notes = append(r.Notes, "left out, since Scrip keeps no passwords of customers: "+strings.Join(secret, ", "))
+		r.Notes = append(r.Notes, "skipped, because Scrip does not store customer passwords: "+strings.Join(secret, ", "))
 	}
 	for i, column := range k.columns.Of(header) {
 		field := column.Member

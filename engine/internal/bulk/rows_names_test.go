@@ -80,14 +80,14 @@ func TestRowsWithoutAUsableName(t *testing.T) {
 		}
 	}
 	const customer = "source_id;email;phone"
-	f(wire.AsyncCustomersImport, customer, "1.00E+05;;", `source_id is "1.00E+05", which a spreadsheet has shortened: format the column as text`)
+	f(wire.AsyncCustomersImport, customer, "1.00E+05;;", `source_id is "1.00E+05", which was truncated by a spreadsheet: format the column as text`)
 	f(wire.AsyncCustomersImport, customer, "7;;4,91512E+12", `phone is "4,91512E+12", which a spreadsheet`)
-	f(wire.AsyncCustomersImport, customer, "#N/A;;", `source_id is "#N/A", which is an error of a spreadsheet`)
-	f(wire.AsyncCustomersImport, customer, "7;not-an-email;", `email is "not-an-email", which is no e-mail address`)
+	f(wire.AsyncCustomersImport, customer, "#N/A;;", `source_id is "#N/A", which is a spreadsheet error`)
+	f(wire.AsyncCustomersImport, customer, "7;not-an-email;", `email is "not-an-email", which is not an email address`)
 	f(wire.AsyncCustomersImport, customer, "100000;Ann.Lee+shop@müller.example;+49 151 7654321", "")
 	f(wire.AsyncCustomersImport, customer, "#17;;", "")
-	f(wire.AsyncProductsImport, "source_id;name", "4.00E+12;Tea", "a spreadsheet has shortened")
-	f(wire.AsyncSKUsImport, "product_id;source_id", "4.00E+12;tea-1", "a spreadsheet has shortened")
+	f(wire.AsyncProductsImport, "source_id;name", "4.00E+12;Tea", "was truncated by a spreadsheet")
+	f(wire.AsyncSKUsImport, "product_id;source_id", "4.00E+12;tea-1", "was truncated by a spreadsheet")
 }
 
 // Without this everybody who may read customers reads their passwords.
@@ -99,7 +99,7 @@ func TestPasswordsOfCustomersAreLeftOut(t *testing.T) {
 	for i, header := range headers {
 		accepted, err := w.ImportRows(ctx, w.Call, wire.AsyncCustomersImport, FormatCSV, strings.NewReader(fmt.Sprintf("source_id;%s;Passport\nc%d;opensesame;P-1\n", header, i)))
 		w.OK(err)
-		if accepted.Notes == nil || !slices.Contains(*accepted.Notes, "left out, since Scrip keeps no passwords of customers: "+header) || !slices.Equal(*accepted.MetadataColumns, []string{"Passport"}) {
+		if accepted.Notes == nil || !slices.Contains(*accepted.Notes, "skipped, because Scrip does not store customer passwords: "+header) || !slices.Equal(*accepted.MetadataColumns, []string{"Passport"}) {
 			t.Errorf("%s: %+v, %+v", header, accepted.Notes, accepted.MetadataColumns)
 		}
 	}

@@ -16,7 +16,7 @@ func TestPricesAreInTheCurrencyThatAListNames(t *testing.T) {
 	for i, header := range []string{"Pénznem", "penznem", "Währung", "Devise", "Currency code", "currency"} {
 		r, err := w.TryRows(ctx, w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id;Megnevezés;Ár;"+header+"\nk2;Sál;12,50;EUR\nk3;Sapka;1.290;Ft\n"))
 		w.OK(err)
-		if r.Rejected != 1 || !strings.Contains(r.Rejects[0].Details, "prices of products are in HUF here") {
+		if r.Rejected != 1 || !strings.Contains(r.Rejects[0].Details, "product prices are in HUF") {
 			t.Errorf("%d %s: %+v", i, header, r)
 		}
 	}
@@ -69,7 +69,7 @@ func TestSecretCodesOfCustomersAreLeftOut(t *testing.T) {
 		"Codice di accesso", "Código de acesso", "Toegangscode", "Kod dostępu", "Přístupový kód", "Inloggningskod", "Adgangskode", "Tilgangskode", "Erişim kodu", "Access code"}
 	r, err := w.TryRows(t.Context(), w.Call, wire.AsyncCustomersImport, FormatCSV, strings.NewReader("source_id;"+strings.Join(secrets, ";")+";Shopping;Pink;Saltwater\nc"+strings.Repeat(";1234", len(secrets)+3)+"\n"))
 	w.OK(err)
-	if !slices.Equal(r.MetadataColumns, []string{"Shopping", "Pink", "Saltwater"}) || !slices.Contains(r.Notes, "left out, since Scrip keeps no passwords of customers: "+strings.Join(secrets, ", ")) {
+	if !slices.Equal(r.MetadataColumns, []string{"Shopping", "Pink", "Saltwater"}) || !slices.Contains(r.Notes, "skipped, because Scrip does not store customer passwords: "+strings.Join(secrets, ", ")) {
 		t.Errorf("kept: %q, %q", r.MetadataColumns, r.Notes)
 	}
 }

@@ -28,7 +28,7 @@ func (e *Bulk) tryRows(ctx context.Context, c core.Call, req *ImportRequest, bod
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncProductsImport, wire.AsyncSKUsImport, wire.AsyncOrdersImport:
 	default: // changes of codes know no dry run
-		return nil, core.Fail(&c, wire.KeyNotSupported, "This version does not know the job "+kind)
+		return nil, core.Fail(&c, wire.KeyNotSupported, "This version does not support the job type "+kind)
 	}
 	limit := rowsBytesMax(format)
 	name, _, _, err := e.Jobs.Runner.Spool(ctx, body, limit)

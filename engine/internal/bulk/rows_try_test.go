@@ -34,11 +34,11 @@ func TestAListIsTriedBeforeItChangesAnything(t *testing.T) {
 			}
 			return r
 		}
-		r := f(wire.AsyncCustomersImport, FormatCSV, "source_id,email,city,Shoe Size\nann,ann@shop.example,Riga,38\nbob,bob,,\n", 1, "no e-mail address")
+		r := f(wire.AsyncCustomersImport, FormatCSV, "source_id,email,city,Shoe Size\nann,ann@shop.example,Riga,38\nbob,bob,,\n", 1, "not an email address")
 		if r.Rows != 2 || len(r.Columns) != 4 || r.Columns[0].Field != "source_id" || len(r.MetadataColumns) == 0 || len(r.Objects) != 1 || !strings.Contains(string(r.Objects[0]), "ann@shop.example") {
 			t.Errorf("%+v", r)
 		}
-		f(wire.AsyncCustomersImport, FormatCSV, "colour,size\nred,3\n", 0, "no column")
+		f(wire.AsyncCustomersImport, FormatCSV, "colour,size\nred,3\n", 0, "no recognized column")
 		f(wire.AsyncProductsImport, FormatCSV, "source_id,name,price\nboot,Boots,95\nlace,Lace,1.2.3\n", 1, "price")
 		f(wire.AsyncSKUsImport, FormatCSV, "product_id,source_id,price\nboot,boot-44,95\nhat,hat-1,20\n", 1, "hat")
 		f(wire.AsyncOrdersImport, FormatJSON, `[{"source_id":"o-1","amount":500,"customer":{"source_id":"new"}},{"source_id":"o-2","amount":-1}]`, 1, "amount")

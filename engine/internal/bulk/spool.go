@@ -39,7 +39,7 @@ const (
 )
 
 // errNoMajority: too few nodes have answered. What was asked for may be done later.
-var errNoMajority = errors.New("too few nodes answer")
+var errNoMajority = errors.New("too few nodes are reachable")
 
 // shareSpool lets other nodes copy the files of jobs, and copies theirs.
 func (e *Bulk) shareSpool() {
@@ -97,7 +97,7 @@ func (e *Bulk) sweepSpool(ctx context.Context) {
 		case <-t.C:
 		}
 		if err := e.Jobs.Runner.Sweep(time.Now()); err != nil {
-			e.core.Log.Warn("files that other nodes have left were not removed", "error", err)
+			e.core.Log.Warn("failed to remove files left by other nodes", "error", err)
 		}
 	}
 }
@@ -221,8 +221,8 @@ func (e *Bulk) keepUpload(ctx context.Context, c *core.Call, name string) error 
 		err = e.Jobs.copies.Keep(ctx, name, s)
 	}
 	if err != nil {
-		e.core.Log.Warn("an upload was refused: other nodes could not copy it", "error", err)
-		return core.Fail(c, wire.KeyUnavailable, "The file could not be copied to a majority of the nodes. Nothing was done; send it again")
+		e.core.Log.Warn("upload rejected: other nodes could not copy it", "error", err)
+		return core.Fail(c, wire.KeyUnavailable, "The file could not be copied to a majority of the nodes. Nothing was imported; upload it again")
 	}
 	return nil
 }

@@ -34,10 +34,10 @@ func (e *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	switch job.Kind {
 	case wire.AsyncVoucherImport, wire.AsyncCampaignImport, wire.AsyncGenerate, wire.AsyncVouchersMatching:
 	default:
-		return nil, core.Fail(&c, wire.KeyNotSupported, "Only jobs that make codes, or change all that match, can be undone")
+		return nil, core.Fail(&c, wire.KeyNotSupported, "Only jobs that create or bulk-edit codes can be undone")
 	}
 	if !job.Status.Finished() {
-		return nil, core.Fail(&c, wire.KeyUnavailable, "The job is not over yet. Ask again when it is")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "The job is still running. Try again when it has finished")
 	}
 	if job.Kind == wire.AsyncVouchersMatching {
 		return e.undoMatching(ctx, &c, job)
@@ -185,11 +185,11 @@ func (e *Bulk) withdraw(ctx context.Context, c *core.Call, id string) error {
 	switch reply.Outcome {
 	case coupon.OK, coupon.NotFound:
 	case coupon.NotTheHolder:
-		return core.Fail(c, wire.KeyVoucherInUse, "It belongs to a customer, and was changed since it was made")
+		return core.Fail(c, wire.KeyVoucherInUse, "It is assigned to a customer and has been modified since it was created")
 	case coupon.QuantityExceeded:
 		return core.Fail(c, wire.KeyVoucherInUse, "It was redeemed")
 	case coupon.InvalidAmount:
-		return core.Fail(c, wire.KeyVoucherInUse, "Its money was changed")
+		return core.Fail(c, wire.KeyVoucherInUse, "Its balance was changed")
 	case coupon.LockedBySession:
 		return core.Fail(c, wire.KeyVoucherInUse, "A session has reserved it")
 	default:

@@ -78,8 +78,8 @@ func howToDelete(job *catalog.Job) (how jobs.ImportParams) {
 // unknown, and the same request goes on: the job is there.
 func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) error {
 	unknown := func(err error) error {
-		e.core.Log.Warn("the codes that a job deletes are not all out of use yet", "job", id, "error", err)
-		return core.Fail(c, wire.KeyOutcomeUnknown, "Ask again with the same idempotency key")
+		e.core.Log.Warn("not all codes of a delete job are withdrawn yet", "job", id, "error", err)
+		return core.Fail(c, wire.KeyOutcomeUnknown, "Retry with the same idempotency key")
 	}
 	job, err := e.currentJob(ctx, c, id)
 	if err != nil {
@@ -102,7 +102,7 @@ func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) erro
 	}
 	for _, other := range e.undoing(out.of, job) {
 		if isEnding(other) { // and gives back what this one takes
-			return core.Fail(c, wire.KeyOutcomeUnknown, "The same import was being undone, and that is being cancelled. Ask again with the same idempotency key")
+			return core.Fail(c, wire.KeyOutcomeUnknown, "An undo of the same import is being canceled. Retry with the same idempotency key")
 		}
 	}
 	if err := e.withdrawAll(ctx, job.Project, out, false); err != nil {

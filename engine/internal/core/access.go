@@ -58,10 +58,10 @@ func (e *Core) KnowsMore(ctx context.Context, v catalog.View) bool {
 // fence. A node that has failed and was left alive answers nothing from memory.
 func (e *Core) Allow(c *Call, role string) error {
 	if e.Host.Failed() {
-		return Fail(c, wire.KeyUnavailable, "This node has failed and has to be started again")
+		return Fail(c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
 	if RoleRank(c.Caller.Role) < RoleRank(role) {
-		return Fail(c, wire.KeyForbidden, "This needs a key with the role "+role)
+		return Fail(c, wire.KeyForbidden, "This requires an API key with the role "+role)
 	}
 	return nil
 }
@@ -82,7 +82,7 @@ func StillAllowed(c *Call, v catalog.View) error { return AllowedAt(c, v, v.Time
 func AllowedAt(c *Call, v catalog.View, now int64) error {
 	p := v.Project(c.Caller.Project)
 	if p == nil || !p.Active {
-		return Fail(c, wire.KeyUnauthorized, "")
+		return Fail(c, wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
 	}
 	if c.Caller.Key == 0 {
 		if Proof(&c.Caller).Session != 0 && v.Document(Proof(&c.Caller).Session) == nil {
@@ -92,7 +92,7 @@ func AllowedAt(c *Call, v catalog.View, now int64) error {
 	}
 	k := v.Key(c.Caller.Key)
 	if k == nil || !k.Open(now) || Proof(&c.Caller).Token != 0 && !k.Holds(Proof(&c.Caller).Token, now) {
-		return Fail(c, wire.KeyUnauthorized, "")
+		return Fail(c, wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
 	}
 	return nil
 }
@@ -104,11 +104,11 @@ func (e *Core) MayChange(c *Call) error {
 		return Fail(c, wire.KeyDraining, "")
 	}
 	if restored := e.Condition.InRecovery(); restored != "" {
-		return UntilHelped(c, "Restored to "+restored+": it only reads. To end the recovery, start the server with --end-recovery")
+		return UntilHelped(c, "Restored to "+restored+": the server is read-only. To leave recovery mode, start it with --end-recovery")
 	}
 	for _, g := range e.Shards {
 		if g.State.Crowded() {
-			return Fail(c, wire.KeyCapacity, "The memory of this node is used up")
+			return Fail(c, wire.KeyCapacity, "This node is out of memory")
 		}
 	}
 	switch space := Proof(&c.Caller).Space; {

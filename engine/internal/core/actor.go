@@ -40,7 +40,7 @@ func OwnCall(project uint32) Call {
 // cluster when it is finalized: until then an older node would not understand it.
 func (e *Core) BeginAudit(ctx context.Context) {
 	if err := e.VersionFor(ctx, catalog.AuditVersion); err != nil && !errors.Is(err, ErrOlderNodes) {
-		e.Log.Debug("the audit log does not begin yet", "error", err)
+		e.Log.Debug("failed to start the audit log", "error", err)
 	}
 }
 

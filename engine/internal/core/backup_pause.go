@@ -33,7 +33,7 @@ func (g *gate) Enter(ctx context.Context) error {
 		}
 		if g.before >= gateWaitersMax {
 			g.mu.Unlock()
-			return fmt.Errorf("%w: a backup takes its snapshots", raftstore.ErrQueueFull)
+			return fmt.Errorf("%w: a backup is taking snapshots", raftstore.ErrQueueFull)
 		}
 		g.before++
 		g.mu.Unlock()
@@ -104,7 +104,7 @@ func (g *gate) Open() {
 
 // ErrUnspeakable: the command is outside what the log's format can say. It was
 // not proposed: once committed it would stop the group.
-var ErrUnspeakable = fmt.Errorf("%w: outside the bounds of a command", raftstore.ErrNotProposed)
+var ErrUnspeakable = fmt.Errorf("%w: command exceeds its limits", raftstore.ErrNotProposed)
 
 func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Reply, error) {
 	if err := e.enter(ctx, cmd); err != nil {
@@ -144,7 +144,7 @@ func (e *Core) speakable(ctx context.Context, cmd []byte) error {
 		}
 	}
 	if err := shard.Verify(cmd); err != nil {
-		e.Log.Error("a command was built that the log cannot carry", "error", err)
+		e.Log.Error("command cannot be encoded for the log", "error", err)
 		return ErrUnspeakable
 	}
 	return nil
@@ -163,4 +163,4 @@ func (e *Core) ProposeAll(ctx context.Context, g *ShardGroup, cmds [][]byte, rep
 	return g.Log.ProposeAll(ctx, cmds, replies)
 }
 
-var ErrBackupBusy = errors.New("another backup is being made")
+var ErrBackupBusy = errors.New("another backup is in progress")

@@ -52,7 +52,7 @@ func (e *Core) HearsNothing(c *Call) error {
 	if e.Condition.IsRemoved() {
 		return Replication(c, raftstore.ErrRemoved)
 	}
-	return Fail(c, wire.KeyUnavailable, "This node hears nothing of the other nodes")
+	return Fail(c, wire.KeyUnavailable, "This node has lost contact with the other nodes")
 }
 
 // Follow keeps the confirmation young, so that hardly a request has to ask.

@@ -55,7 +55,7 @@ func (e *Core) PutDocument(ctx context.Context, c *Call, k DocumentKind, said an
 // it.
 func (e *Core) DocumentOf(ctx context.Context, c *Call, k DocumentKind, key string, reply *catalog.Reply, err error) (*catalog.Document, error) {
 	if IsKey(err, wire.KeyDuplicateFound) {
-		return nil, Refused(c, coupon.DuplicateFound, "There is a "+k.Name+" "+key+" already")
+		return nil, Refused(c, coupon.DuplicateFound, "The "+k.Name+" "+key+" already exists")
 	}
 	if err == nil {
 		err = e.Raise(ctx, c, reply.Fence)
@@ -112,7 +112,7 @@ func (e *Core) EditDocument(ctx context.Context, c *Call, k DocumentKind, ref st
 			return d, err
 		}
 	}
-	return nil, Fail(c, wire.KeyUnavailable, "The "+k.Name+" kept changing under the request; try again")
+	return nil, Fail(c, wire.KeyUnavailable, "The "+k.Name+" was modified concurrently; try again")
 }
 
 // fenceOf is what the last change of a document has raised, or is about to.

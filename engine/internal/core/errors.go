@@ -36,7 +36,7 @@ func Field(c *Call, key, field, details string) *wire.Error {
 }
 
 func NamesNothing(c *Call) *wire.Error {
-	return Field(c, wire.KeyInvalidPayload, "redeemables", "must name a voucher")
+	return Field(c, wire.KeyInvalidPayload, "redeemables", "must specify a voucher")
 }
 
 // Missing says that something which the request names does not exist.
@@ -61,6 +61,9 @@ func Refused(c *Call, o coupon.Outcome, details string) *wire.Error {
 		// attempt was not done.
 		return Fail(c, wire.KeyUnavailable, details)
 	}
+	if o == coupon.DuplicateFound && details == "" {
+		return Fail(c, key, "Choose a different name or code, or update the existing resource")
+	}
 	return Fail(c, key, details)
 }
 
@@ -68,17 +71,17 @@ func Refused(c *Call, o coupon.Outcome, details string) *wire.Error {
 func Replication(c *Call, err error) *wire.Error {
 	switch {
 	case raftstore.IsUnknown(err):
-		return Fail(c, wire.KeyOutcomeUnknown, "Ask again with the same idempotency key")
+		return Fail(c, wire.KeyOutcomeUnknown, "Retry with the same idempotency key")
 	case errors.Is(err, raftstore.ErrRemoved):
-		return Fail(c, wire.KeyUnavailable, "This node was removed from the cluster: ask another one")
+		return Fail(c, wire.KeyUnavailable, "This node was removed from the cluster: use another node")
 	case errors.Is(err, raftstore.ErrNoLeader):
-		return Fail(c, wire.KeyUnavailable, "No node of the cluster leads at the moment: a majority of its nodes has to be up and connected")
+		return Fail(c, wire.KeyUnavailable, "The cluster has no leader: a majority of its nodes must be running and connected")
 	case errors.Is(err, raftstore.ErrClockJump):
 		return Fail(c, wire.KeyClockJump, "")
 	case errors.Is(err, raftstore.ErrQueueFull):
 		return Fail(c, wire.KeyTooManyRequests, "The queue of this shard is full")
 	case errors.Is(err, ErrUnspeakable):
-		return Fail(c, wire.KeyInvalidPayload, "A number or a text of the request is outside what can be kept")
+		return Fail(c, wire.KeyInvalidPayload, "A number or string in the request exceeds a storage limit")
 	case errors.Is(err, raftstore.ErrTooLarge):
 		return Fail(c, wire.KeyPayloadTooLarge, "")
 	default:
@@ -112,7 +115,7 @@ func (e *changedError) Error() string { return e.told.Error() }
 func (e *changedError) Unwrap() error { return e.told }
 
 func ChangedMeanwhile(c *Call) error {
-	return &changedError{Fail(c, wire.KeyUnavailable, "changed meanwhile")}
+	return &changedError{Fail(c, wire.KeyUnavailable, "was modified concurrently")}
 }
 
 func IsReevaluate(err error) bool {
@@ -130,7 +133,7 @@ func CheckBytes(c *Call, key, field string, n, most int) error {
 	if n <= most {
 		return nil
 	}
-	return Field(c, key, field, fmt.Sprintf("takes %d bytes, at most %d are kept", n, most))
+	return Field(c, key, field, fmt.Sprintf("is %d bytes; the limit is %d", n, most))
 }
 
 // withoutPaths is what an answer may say of a failed file operation: where the server

@@ -24,7 +24,7 @@ func (e *Core) Raise(ctx context.Context, c *Call, f catalog.Fence) error {
 	}
 	if err := e.RaiseShards(ctx, c, f); err != nil {
 		e.KickFences()
-		return Fail(c, wire.KeyOutcomeUnknown, "The change is written; a shard has not confirmed it yet")
+		return Fail(c, wire.KeyOutcomeUnknown, "The change is saved, but a shard has not confirmed it yet")
 	}
 	_, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, &catalog.FenceDone{Fence: f})
 	if err != nil {

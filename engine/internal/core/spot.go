@@ -79,21 +79,21 @@ func (e *Core) SpotOf(c *Call, v catalog.View) (at shard.Spot, err error) {
 			return at, Missing(c, "branch", content.Branch)
 		}
 		if at = (shard.Spot{Branch: own.Ordinal, Till: till.Ordinal}); content.Closed {
-			return at, notHere(c, "This till is closed: "+content.Name)
+			return at, notHere(c, "This register is closed: "+content.Name)
 		}
 		if c.Branch != "" && branch != own {
-			return at, notHere(c, "A till names no other branch than its own")
+			return at, notHere(c, "A register can only specify its own store")
 		}
 		branch = own
 	case c.Branch == "":
 		return at, nil
 	case AsShopper(c) != nil || c.Caller.Staff == staff.Till:
-		return at, notHere(c, "Only a server of the shop names a branch")
+		return at, notHere(c, "Specifying a store requires a server-side API key")
 	case !isKnown:
 		return at, MissingRef(c, "branch", c.Branch, wire.HeaderBranch)
 	}
 	if at.Branch = branch.Ordinal; e.SpotContent(branch).Closed {
-		return at, notHere(c, "This branch is closed: "+e.SpotContent(branch).Name)
+		return at, notHere(c, "This store is closed: "+e.SpotContent(branch).Name)
 	}
 	return at, nil
 }

@@ -39,7 +39,7 @@ func (e *Core) succeed(ctx context.Context) error {
 			break
 		}
 		if _, due := e.Seldom.Due("succession", time.Now()); due && ctx.Err() == nil {
-			e.Log.Warn("this node leads, and its work for all waits for the shards", "error", err)
+			e.Log.Warn("leader tasks are waiting for the shards", "error", err)
 		}
 		select {
 		case <-time.After(fenceRetry):

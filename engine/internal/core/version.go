@@ -8,7 +8,7 @@ import (
 )
 
 // ErrOlderNodes: a command was not proposed, since a node that is not upgraded yet would stop at it.
-var ErrOlderNodes = fmt.Errorf("%w: older nodes of the cluster could not read it. When all nodes run this version, say: scrip cluster finalize", raftstore.ErrNotProposed)
+var ErrOlderNodes = fmt.Errorf("%w: older nodes of the cluster could not read it. When all nodes are upgraded, run: scrip cluster finalize", raftstore.ErrNotProposed)
 
 // VersionFor returns when the log may have commands that need this version: at once, but for the
 // first of them. In a cluster an operator says when, as there is no way back to an older program. A

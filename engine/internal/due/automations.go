@@ -132,7 +132,7 @@ func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automati
 		return nil, core.Field(c, wire.KeyInvalidPayload, "hour", "must be from 0 to 23")
 	}
 	if _, err := language.Parse(a.Language); err != nil {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "language", "is no language such as de or pt-BR")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "language", "must be a language tag such as de or pt-BR")
 	}
 	asksConsent := req.Consent != ""
 	for _, k := range kindsOf(req, new(wire.Automations)) {
@@ -166,17 +166,17 @@ func (p *project) checkKind(c *core.Call, k *kind, said *wire.AutomationPut) (wi
 	}
 	switch {
 	case k.leastDays < 0 && said.Days != 0:
-		return bad("days", "means nothing here")
+		return bad("days", "does not apply to this automation")
 	case said.Days < k.leastDays || said.Days > daysMax:
 		return bad("days", fmt.Sprintf("must be from %d to %d", k.leastDays, daysMax))
 	case on.Channel == wire.ChannelMail && !p.offers.SendsMail():
-		return bad("channel", "is mail, and this server has no mail server: see --mail-server. Or say event")
+		return bad("channel", "is mail, but no mail server is configured: set --mail-server, or use event")
 	case !k.givesCode && said.Campaign != "":
-		return bad("campaign", "means nothing here: no code is given")
+		return bad("campaign", "does not apply to an automation that issues no code")
 	case !k.givesCode:
 		return on, nil
 	case said.Campaign == "":
-		return bad("campaign", "is required: the campaign whose codes are given")
+		return bad("campaign", "is required: the campaign to issue codes from")
 	}
 	m, ok := p.core.Catalog.View().CampaignByRef(p.ordinal, said.Campaign)
 	switch {
@@ -196,7 +196,7 @@ func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) e
 		return err
 	}
 	if !slices.ContainsFunc(known.Consents.Data, func(one wire.Consent) bool { return one.ID == name }) {
-		return core.Field(c, wire.KeyInvalidPayload, "consent", "must name a consent, by which customers agree to messages and end them: a boolean in the metadata schema of customers")
+		return core.Field(c, wire.KeyInvalidPayload, "consent", "must specify the consent that customers use to subscribe and unsubscribe: a boolean in the customer metadata schema")
 	}
 	return nil
 }

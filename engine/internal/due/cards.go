@@ -200,7 +200,7 @@ func (p *project) turn(ctx context.Context, k *card) error {
 	if offers.IsForGood(err) && errors.As(err, &refusal) && !k.stands() && !isPassing(refusal) {
 		failed := k.deed(wire.EventCardFailed, k.Amount, code)
 		failed.Text = core.SendError(cmp.Or(refusal.Details, refusal.Message))
-		p.core.Log.Warn("a gift card that was paid for cannot be made", "order", p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), "error", err)
+		p.core.Log.Warn("failed to issue a paid gift card", "order", p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), "error", err)
 		err = p.note(ctx, k.name(k.turns), failed)
 	}
 	if err != nil {
@@ -274,7 +274,7 @@ func (e *Due) SpentOfCards(o *offers.ShopOrder, cards []shard.SoldCard, which []
 // renew puts back what was taken off a card, unless that left a blank one of plastic which was sold anew.
 func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) error {
 	if wasBlank := len(k.Blank) > 0 && k.last.Amount == k.Amount && k.last.rec.Balance == 0; wasBlank && code.Issued != 0 {
-		return core.Fail(&p.call, wire.KeyInvalidOrder, "The card was sold anew while this order was not paid")
+		return core.Fail(&p.call, wire.KeyInvalidOrder, "The card was sold again while this order was unpaid")
 	}
 	return p.move(ctx, k, k.deed(wire.EventCardSold, k.last.Amount, code), k.last.Amount, "is paid again")
 }

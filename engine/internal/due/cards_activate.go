@@ -25,7 +25,7 @@ func (e *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wi
 		return nil, err
 	}
 	if wire.Unnamed(req.SourceID) {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "source_id", "is required: it names the sale, so that a retry activates nothing")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "source_id", "is required: it identifies the sale and makes retries safe")
 	}
 	_, l, err := e.offers.FindCode(ctx, &c, ref)
 	if err != nil {
@@ -65,7 +65,7 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 		product, terms = p.offers.ProductOfCard(m, amount)
 	}
 	if terms == nil {
-		return core.Fail(&c, wire.KeyInvalidVoucher, "The code is no gift card that is sold: no product names its campaign")
+		return core.Fail(&c, wire.KeyInvalidVoucher, "The code is not a gift card for sale: no product references its campaign")
 	}
 	if why := p.offers.NoBlank(code, m.Ordinal); why != "" {
 		return core.Fail(&c, wire.KeyInvalidVoucher, "The code "+why)
@@ -94,11 +94,11 @@ func (p *project) awaitCard(ctx context.Context, c *core.Call, order string) (*c
 			break // the order is written
 		}
 		if len(cards) == 0 {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "source_id", "names an order that has sold no card")
+			return nil, core.Field(c, wire.KeyInvalidPayload, "source_id", "refers to an order that sold no card")
 		}
 		if k := cards[len(cards)-1]; k.Ended || k.hasFailed() || k.sent != nil {
 			return k, nil
 		}
 	}
-	return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The sale is written down, and the amount may not be on the card yet; ask again")
+	return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The sale is recorded, but the card may not be loaded yet; retry the request")
 }

@@ -100,11 +100,11 @@ func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (
 	case err != nil:
 		return nil, core.AsWire(&c, err)
 	case k.Ended || k.hasFailed():
-		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card has ended, or could not be made")
+		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card was canceled or could not be issued")
 	case !k.stands():
-		return nil, core.Fail(&c, wire.KeyUnavailable, "The gift card is made in a moment")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "The gift card is still being issued; try again shortly")
 	case k.Channel == wire.ChannelPage:
-		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card is printed, and goes to nobody: give its line an email first")
+		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card has no recipient: add an email to its order item first")
 	case k.Channel == wire.ChannelMail && wish.Email == "":
 		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The address was erased with the buyer")
 	}

@@ -42,7 +42,7 @@ func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 		next = &all[n-1]
 	}
 	if next == nil && lost.Balance == 0 {
-		return nil, core.Fail(&c, wire.KeyInvalidVoucher, "There is no money on the card, so nothing has to be replaced")
+		return nil, core.Fail(&c, wire.KeyInvalidVoucher, "The card has no balance to move to a replacement")
 	}
 	if err := p.begin(ctx, p.ordinal, forRefunds); err != nil {
 		return nil, core.AsWire(&c, err)
@@ -75,10 +75,10 @@ func (e *Due) mayReplace(ctx context.Context, c *core.Call) error {
 		return err
 	}
 	if !c.Caller.May(staff.Balances, staff.Change) || !c.Caller.May(staff.Codes, staff.Change) {
-		return core.Fail(c, wire.KeyForbidden, "A card is replaced by who may change both codes and balances")
+		return core.Fail(c, wire.KeyForbidden, "Replacing a card requires permission to change both codes and balances")
 	}
 	if len(e.core.Shards) > 1 {
-		return core.Fail(c, wire.KeyNotSupported, "A data directory with several logs moves no money between cards. A restore makes one log of them")
+		return core.Fail(c, wire.KeyNotSupported, "Balances cannot be moved between cards in a data directory with several logs. Back up and restore it to merge the logs")
 	}
 	if err := e.core.VersionFor(ctx, shard.TransferVersion); err != nil {
 		return core.Replication(c, err)

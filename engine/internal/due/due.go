@@ -69,7 +69,7 @@ func (e *Due) run(ctx context.Context, work func(*project, context.Context) erro
 		case <-t.C:
 		}
 		if err := e.round(ctx, known, work); err != nil && ctx.Err() == nil {
-			e.core.WarnSeldom("due", "something that is due waits", "error", err)
+			e.core.WarnSeldom("due", "scheduled task delayed", "error", err)
 		}
 	}
 }

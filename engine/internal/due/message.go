@@ -112,7 +112,7 @@ func (p *project) noteTrouble(ctx context.Context, kind, why string) error {
 	if err != nil {
 		return err
 	}
-	p.core.WarnSeldom("due-"+kind, "a customer gets no code", "automation", kind, "error", why)
+	p.core.WarnSeldom("due-"+kind, "failed to issue a code to a customer", "automation", kind, "error", why)
 	all[kind] = trouble{core.SendError(why), wire.Time(p.now())}
 	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, troublesKey, d, all)
 }
@@ -154,7 +154,7 @@ func (p *project) countMessage(ctx context.Context, a *automations, name string)
 	case slices.Contains(n.Last, mark):
 		return nil
 	case n.Count >= a.AnHour:
-		p.core.WarnSeldom("due-hour", "messages wait for the next hour", "messages_an_hour", a.AnHour)
+		p.core.WarnSeldom("due-hour", "messages deferred to the next hour", "messages_an_hour", a.AnHour)
 		return errLater
 	}
 	n.Count++

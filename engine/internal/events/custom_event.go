@@ -18,7 +18,7 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 		return nil, err
 	}
 	if req.Event == "" {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "event", "must name the event")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "event", "must specify the event name")
 	}
 	if err := core.CheckBytes(&c, wire.KeyInvalidPayload, "metadata", len(req.Metadata)+len(req.Event), coupon.TailBytesMax-64); err != nil {
 		return nil, err
@@ -30,7 +30,7 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	case customer.Missing != nil:
 		return nil, customer.Missing
 	case customer.Source.IsZero():
-		return nil, core.Field(&c, wire.KeyInvalidCustomer, "customer", "must say whose event it is")
+		return nil, core.Field(&c, wire.KeyInvalidCustomer, "customer", "must identify the event's customer")
 	}
 	said := [][]byte{[]byte(req.Event), req.Metadata, []byte(req.Customer.ID), []byte(req.Customer.SourceID), req.Customer.AppendProfile(nil)}
 	if r := req.Referral; r != nil && r.Code+r.ReferrerID != "" {

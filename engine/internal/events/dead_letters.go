@@ -58,7 +58,7 @@ func (e *Events) countDeadLetters(source *catalog.Document) (n int) {
 
 func (e *Events) checkDeadLetterRoom(source *catalog.Document) error {
 	if e.countDeadLetters(source) >= deadLettersMax {
-		return stopped(fmt.Sprintf("%d dead letters wait: try them again, or drop them", deadLettersMax))
+		return stopped(fmt.Sprintf("%d dead letters are pending: retry or discard them", deadLettersMax))
 	}
 	return nil
 }
@@ -67,7 +67,7 @@ func (e *Events) checkDeadLetterRoom(source *catalog.Document) error {
 func (e *Events) bury(ctx context.Context, c *core.Call, source *catalog.Document, m *inMessage, why error) (outcome string, err error) {
 	body, ok := e.sources.bodies.Of(source)
 	if !ok {
-		return "", errors.New("a later version has written the source")
+		return "", errors.New("the source was written by a newer version")
 	}
 	knownBy := cmp.Or(m.knownBy, textOf(body.Subject, m.body))
 	known := e.core.MessageOf(source.Project, source.ID+knownBy, m.said)
@@ -201,18 +201,18 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	var l deadLetter
 	body, ok := e.sources.bodies.Of(of)
 	if !ok || json.Unmarshal(d.Body, &l) != nil {
-		return core.Fail(&c, wire.KeyNotSupported, "This version cannot read the dead letter, which a later one wrote")
+		return core.Fail(&c, wire.KeyNotSupported, "The dead letter was written by a newer version and cannot be read")
 	}
 	caller, ok := e.ActsAs(c.Caller.Project, body.KeyID)
 	if !ok || e.carrier() == nil {
-		return core.Fail(&c, wire.KeyUnavailable, "The access key of the source is over: give it another one")
+		return core.Fail(&c, wire.KeyUnavailable, "The source's API key is expired or revoked: assign another key")
 	}
 	said, err := l.body(coupon.BatchBodyBytesMax)
 	if err != nil {
 		return core.AsWire(&c, err)
 	}
 	if l.Truncated {
-		return core.Fail(&c, wire.KeyPayloadTooLarge, "Only the beginning of the message was kept: send it again")
+		return core.Fail(&c, wire.KeyPayloadTooLarge, "The stored message is truncated: send it again")
 	}
 	m := readMessage(&sinks.Received{ID: l.MessageID, Place: d.ID, Body: said})
 	m.knownBy = cmp.Or(l.KnownBy, m.knownBy)

@@ -27,7 +27,7 @@ func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor
 	mark, n := binary.Uvarint(b)
 	restored := func() (offers.EventCursor, error) {
 		return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor",
-			"is from before the server was restored from a backup; events behind it were lost, begin anew")
+			"is from before a restore from backup, and later events were lost; start again without a cursor")
 	}
 	if n <= 0 || mark != e.offers.Generations() {
 		return restored()
@@ -36,7 +36,7 @@ func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor
 	for i := range at {
 		v, n := binary.Uvarint(b)
 		if n <= 0 {
-			return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is of another number of shards")
+			return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "was issued for a different number of shards; start again without a cursor")
 		}
 		at[i], b = v, b[n:]
 	}

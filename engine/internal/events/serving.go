@@ -30,11 +30,11 @@ func sortedOnce(texts []string) []string { return slices.Compact(slices.Sorted(s
 // checkTypes refuses types that no event has.
 func checkTypes(c *core.Call, types []string) error {
 	if len(types) == 0 {
-		return core.Field(c, wire.KeyInvalidPayload, "events", "must name at least one type of event, or * for all")
+		return core.Field(c, wire.KeyInvalidPayload, "events", "must list at least one event type, or * for all")
 	}
 	for _, kind := range types {
 		if kind != allEvents && !slices.Contains(wire.EventTypes(), kind) {
-			return core.Field(c, wire.KeyInvalidPayload, "events", fmt.Sprintf("has %q, which no event here is; there are %s", kind, strings.Join(wire.EventTypes(), ", ")))
+			return core.Field(c, wire.KeyInvalidPayload, "events", fmt.Sprintf("contains the unknown event type %q; valid types: %s", kind, strings.Join(wire.EventTypes(), ", ")))
 		}
 	}
 	return nil

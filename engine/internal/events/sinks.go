@@ -84,7 +84,7 @@ func (e *Events) CreateSink(ctx context.Context, c core.Call, req *wire.SinkPut)
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSink) >= sinksMax {
-		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project has at most %d sinks", sinksMax))
+		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d sinks", sinksMax))
 	}
 	body := sinkBody{Active: true, Settings: sinks.Settings{Subject: sinks.DefaultSubject}, Events: []string{allEvents}}
 	if err := e.changeSink(ctx, &c, &body, req); err != nil {
@@ -115,7 +115,7 @@ func (e *Events) ReplaySink(ctx context.Context, c core.Call, id string, req *wi
 		from, said := req.From.Get()
 		until := req.Until.Or(0)
 		if !said || until != 0 && until <= from {
-			return core.Field(&c, wire.KeyInvalidPayload, "from", "must be a time, and before until")
+			return core.Field(&c, wire.KeyInvalidPayload, "from", "must be a timestamp earlier than until")
 		}
 		place, err := e.offers.EventsFrom(ctx, c, from)
 		now := e.core.Clock.UnixMilli()
@@ -131,7 +131,7 @@ func (e *Events) editSink(ctx context.Context, c core.Call, id string, said any,
 	d, err := e.core.EditDocument(ctx, &c, sinkKind, id, said, func(d *catalog.Document) (string, json.RawMessage, error) {
 		known, ok := e.sinks.bodies.Of(d)
 		if !ok {
-			return "", nil, core.Fail(&c, wire.KeyNotSupported, "This version cannot read the sink, which a later one wrote")
+			return "", nil, core.Fail(&c, wire.KeyNotSupported, "The sink was written by a newer version and cannot be read")
 		}
 		body := *known
 		if err := change(&body); err != nil {
@@ -149,7 +149,7 @@ func (e *Events) editSink(ctx context.Context, c core.Call, id string, said any,
 // changeSink puts what a request names into a sink.
 func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, req *wire.SinkPut) error {
 	if e.Queues == nil {
-		return core.Fail(c, wire.KeyNotSupported, "This server sends nothing to queues")
+		return core.Fail(c, wire.KeyNotSupported, "Sinks are disabled on this server")
 	}
 	// Renaming and disabling give no access.
 	if req.Active.Or(false) || !reflect.DeepEqual(*req, wire.SinkPut{Name: req.Name, Active: req.Active}) {
@@ -187,7 +187,7 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 	}
 	for _, id := range body.Campaigns {
 		if campaign, ok := e.core.Catalog.View().CampaignByRef(c.Caller.Project, id); !ok || campaign.ID != id {
-			return core.Field(c, wire.KeyInvalidPayload, "campaign_ids", fmt.Sprintf("has %q, which is the id of no campaign here", id))
+			return core.Field(c, wire.KeyInvalidPayload, "campaign_ids", fmt.Sprintf("contains the unknown campaign ID %q", id))
 		}
 	}
 	body.Past, body.Active = req.Past.Or(body.Past), req.Active.Or(body.Active)

@@ -125,7 +125,7 @@ func (l *sinkLine) open(ctx context.Context) bool {
 	if err != nil {
 		return false // this node stops, or cannot read
 	}
-	l.e.core.Log.Warn("a sink begins anew: the events behind its place were lost", "sink", l.d.ID)
+	l.e.core.Log.Warn("sink restarted: events after its position were lost", "sink", l.d.ID)
 	l.changed = true
 	return true
 }
@@ -276,7 +276,7 @@ func messageOf(event *wire.Event) (*sinks.Message, error) {
 
 func (l *sinkLine) refuse(event *wire.Event, r *sinks.Refusal) {
 	l.e.sinks.total.WithLabelValues("refused").Inc()
-	l.e.core.WarnSeldom("sink-refused", "a queue will never take an event", "sink", l.d.ID, "event", event.ID, "reason", r.Reason)
+	l.e.core.WarnSeldom("sink-refused", "queue permanently rejected an event", "sink", l.d.ID, "event", event.ID, "reason", r.Reason)
 	l.state.refuse(sinkRefused{ID: event.ID, Type: event.Type, At: l.e.core.Clock.UnixMilli(), Reason: core.SendError(r.Reason)})
 	l.state.Sent-- // step counts it with those that have arrived
 	l.changed = true
@@ -309,7 +309,7 @@ func (l *sinkLine) keep(ctx context.Context) {
 
 func (l *sinkLine) write(ctx context.Context) {
 	if err := l.e.putSinkState(ctx, l.d, l.state); err != nil {
-		l.e.core.Log.Debug("the place of a sink is not written down", "sink", l.d.ID, "error", err)
+		l.e.core.Log.Debug("failed to store sink position", "sink", l.d.ID, "error", err)
 		now := l.e.sinkState(l.d, l.body)
 		l.state.ordinal, l.state.version = now.ordinal, now.version
 	} else {
@@ -320,5 +320,5 @@ func (l *sinkLine) write(ctx context.Context) {
 
 func newSinksTotal(reg prometheus.Registerer) *prometheus.CounterVec {
 	return newTotal(reg, prometheus.CounterOpts{Name: "scrip_engine_sinks_total",
-		Help: "Events for sinks by outcome: sent, refused (the queue will never take it), or failed: a batch that is tried again."}, "sent", "refused", "failed")
+		Help: "Sink events by outcome: sent, refused (permanently rejected by the queue), or failed (a batch that is retried)."}, "sent", "refused", "failed")
 }

@@ -77,7 +77,7 @@ func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.Source
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSource) >= sourcesMax {
-		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project has at most %d sources", sourcesMax))
+		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d sources", sourcesMax))
 	}
 	body := sourceBody{Active: true, Generation: e.generation(), Settings: sinks.Settings{Subject: defaultSourceSubject}}
 	if k := e.core.Catalog.View().Key(c.Caller.Key); k != nil && k.Project == c.Caller.Project {
@@ -111,7 +111,7 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 	d, err := e.core.EditDocument(ctx, &c, sourceKind, id, req, func(d *catalog.Document) (string, json.RawMessage, error) {
 		known, ok := e.sources.bodies.Of(d)
 		if !ok {
-			return "", nil, core.Fail(&c, wire.KeyNotSupported, "This version cannot read the source, which a later one wrote")
+			return "", nil, core.Fail(&c, wire.KeyNotSupported, "The source was written by a newer version and cannot be read")
 		}
 		body := *known
 		if err := e.changeSource(&c, &body, req); err != nil {
@@ -135,7 +135,7 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePut) error {
 	opener, ok := e.Queues.(SourceOpener)
 	if !ok {
-		return core.Fail(c, wire.KeyNotSupported, "This server takes nothing from queues")
+		return core.Fail(c, wire.KeyNotSupported, "Sources are disabled on this server")
 	}
 	// Renaming and disabling give no access.
 	if req.Active.Or(false) || *req != (wire.SourcePut{Name: req.Name, Active: req.Active}) {
@@ -159,7 +159,7 @@ func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePu
 		return core.Field(c, wire.KeyInvalidPayload, "subject", err.Error())
 	}
 	if _, ok := e.ActsAs(c.Caller.Project, body.KeyID); !ok {
-		return core.Field(c, wire.KeyInvalidPayload, "key_id", "must be the id of an access key of this project that is in force: commands have its rights")
+		return core.Field(c, wire.KeyInvalidPayload, "key_id", "must be the ID of an active API key of this project: commands run with its permissions")
 	}
 	return nil
 }

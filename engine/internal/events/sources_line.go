@@ -254,7 +254,7 @@ func (l *sourceLine) fail(ctx context.Context, err error) {
 // stopped is why nothing is taken until somebody does something.
 type stopped string
 
-const errKeyEnded = stopped("the access key of the source is over: give it another one")
+const errKeyEnded = stopped("the source's API key is expired or revoked: assign another key")
 
 func (s stopped) Error() string { return string(s) }
 

@@ -48,7 +48,7 @@ const (
 	knownByGap   = "gap "  // of a dead letter that reports a gap
 )
 
-const noID = "it has neither an id nor a place by which it would be known again: put an id into the body, or into message_id"
+const noID = "the message has no ID or stream position for deduplication: set id in the body, or message_id"
 
 // readMessage reads what has come.
 func readMessage(r *sinks.Received) *inMessage {
@@ -66,7 +66,7 @@ func readMessage(r *sinks.Received) *inMessage {
 		m.bad = cmp.Or(m.bad, noID)
 	}
 	if len(m.id) > coupon.SourceIDBytesMax {
-		m.bad = fmt.Sprintf("its id has more than %d bytes", coupon.SourceIDBytesMax)
+		m.bad = fmt.Sprintf("the message ID exceeds %d bytes", coupon.SourceIDBytesMax)
 	}
 	return m
 }
@@ -75,7 +75,7 @@ func readMessage(r *sinks.Received) *inMessage {
 func (m *inMessage) read() {
 	var fields map[string]json.RawMessage
 	if err := json.Unmarshal(m.body, &fields); err != nil || fields == nil {
-		m.bad, m.said = "it is no JSON object", m.body
+		m.bad, m.said = "the message is not a JSON object", m.body
 		return
 	}
 	if raw := fields["id"]; len(raw) > 0 {
@@ -91,7 +91,7 @@ func (m *inMessage) read() {
 		err = json.Unmarshal(said, &m.command)
 	}
 	if m.said = inOneOrder(said); err != nil {
-		m.bad = "it is no command: " + err.Error()
+		m.bad = "invalid command: " + err.Error()
 	}
 }
 
@@ -109,7 +109,7 @@ func inOneOrder(text []byte) []byte {
 }
 
 // errWaits: another message has to be carried out first, and cannot be now.
-var errWaits = errors.New("it waits for another message")
+var errWaits = errors.New("waiting for another message")
 
 func (m *inMessage) awaitOthers() error {
 	for _, before := range m.after {
@@ -132,7 +132,7 @@ const (
 	messageDead    = "dead"
 )
 
-var errOtherMessage = errors.New("another message had this id")
+var errOtherMessage = errors.New("another message already used this ID")
 
 var errIDRequired = errors.New(`the command has no ID, so it could be applied twice. Add a unique "id" to the message`)
 

@@ -224,7 +224,7 @@ func TestWhatIsNoCommandIsADeadLetter(t *testing.T) {
 		reasons[l.Reason] = l
 	}
 	without := reasons[noID]
-	if len(letters.Data) != 4 || state().DeadLetters != 4 || reasons["it is no JSON object"].Body != "hello" || reasons["another message had this id"].MessageID != "c" || without.Body != redeems("POT") {
+	if len(letters.Data) != 4 || state().DeadLetters != 4 || reasons["the message is not a JSON object"].Body != "hello" || reasons["another message already used this ID"].MessageID != "c" || without.Body != redeems("POT") {
 		t.Fatalf("%+v", letters.Data)
 	}
 	id := state().ID
@@ -233,8 +233,8 @@ func TestWhatIsNoCommandIsADeadLetter(t *testing.T) {
 		t.Errorf("%d uses", n)
 	}
 	w.Wants(w.events.RetryDeadLetter(t.Context(), w.Call, id, without.ID), wire.KeyNotFound)
-	w.Wants(w.events.RetryDeadLetter(t.Context(), w.Call, id, reasons["it is no JSON object"].ID), wire.KeyInvalidPayload)
-	w.OK(w.events.DropDeadLetter(t.Context(), w.Call, id, reasons["it is no JSON object"].ID))
+	w.Wants(w.events.RetryDeadLetter(t.Context(), w.Call, id, reasons["the message is not a JSON object"].ID), wire.KeyInvalidPayload)
+	w.OK(w.events.DropDeadLetter(t.Context(), w.Call, id, reasons["the message is not a JSON object"].ID))
 	if n := state().DeadLetters; n != 2 {
 		t.Errorf("%d are left", n)
 	}
@@ -390,7 +390,7 @@ func TestWhoRunsTheShopHearsThatASourceHasStopped(t *testing.T) {
 		}
 	}
 	q.put("a", "hello")
-	told("the access key of the source is over: give it another one")
+	told("the source's API key is expired or revoked: assign another key")
 	source, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, catalog.DocumentSource, state().ID)
 	var filling sync.WaitGroup
 	for i := range deadLettersMax {
@@ -405,7 +405,7 @@ func TestWhoRunsTheShopHearsThatASourceHasStopped(t *testing.T) {
 	filling.Wait()
 	open.Store(true)
 	w.Advance(webhookTold)
-	told("1000 dead letters wait: try them again, or drop them")
+	told("1000 dead letters are pending: retry or discard them")
 }
 
 // Without it a customer is changed by an older message after a newer one, or redeems before she is in the segment.

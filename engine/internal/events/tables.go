@@ -71,7 +71,7 @@ func (l *tableLine) enter(ctx context.Context) (err error) {
 		l.replay, from = r.Asked, r.From
 	}
 	if l.place, err = l.e.parseEventCursor(&c, from); err != nil {
-		l.e.core.Log.Warn("the tables of a sink are filled anew: a restore has come between", "sink", l.d.ID)
+		l.e.core.Log.Warn("rebuilding sink tables after a restore", "sink", l.d.ID)
 		l.anew = true
 		l.place, err = l.e.parseEventCursor(&c, "")
 	}

@@ -71,7 +71,7 @@ func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.Webho
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentWebhook) >= webhooksMax {
-		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project has at most %d webhooks", webhooksMax))
+		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d webhooks", webhooksMax))
 	}
 	body := webhookBody{Active: true, Secret: webhooks.NewSecret()}
 	if err := e.changeWebhook(ctx, &c, &body, req); err != nil {
@@ -98,7 +98,7 @@ func (e *Events) UpdateWebhook(ctx context.Context, c core.Call, id string, req 
 	d, err := e.core.EditDocument(ctx, &c, webhookKind, id, req, func(d *catalog.Document) (string, json.RawMessage, error) {
 		known, ok := e.webhookQueue.bodies.Of(d)
 		if !ok {
-			return "", nil, core.Fail(&c, wire.KeyNotSupported, "This version cannot read the webhook, which a later one wrote")
+			return "", nil, core.Fail(&c, wire.KeyNotSupported, "The webhook was written by a newer version and cannot be read")
 		}
 		body := *known
 		var err error
@@ -123,7 +123,7 @@ func (e *Events) UpdateWebhook(ctx context.Context, c core.Call, id string, req 
 // changeWebhook puts what a request names into a webhook.
 func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookBody, req *wire.WebhookPut) error {
 	if e.webhookQueue.sender == nil {
-		return core.Fail(c, wire.KeyNotSupported, "This server sends no webhooks")
+		return core.Fail(c, wire.KeyNotSupported, "Webhooks are disabled on this server")
 	}
 	if req.TargetURL != "" && req.TargetURL != body.URL {
 		body.URL, body.Redacted = req.TargetURL, !e.readsData(c)
@@ -223,7 +223,7 @@ func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event st
 	}
 	body, ok := e.webhookQueue.bodies.Of(d)
 	if !ok || e.webhookQueue.sender == nil {
-		return nil, core.Fail(&c, wire.KeyNotSupported, "This server sends no webhooks")
+		return nil, core.Fail(&c, wire.KeyNotSupported, "Webhooks are disabled on this server")
 	}
 	last := e.webhookState(d, body).Last
 	at := slices.IndexFunc(last, func(s webhookSent) bool { return s.ID == event })

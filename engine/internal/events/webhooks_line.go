@@ -114,7 +114,7 @@ func (l *webhookLine) open(ctx context.Context) bool {
 	if err != nil {
 		return false // this node stops, or cannot read
 	}
-	l.e.core.Log.Warn("a webhook begins anew: the events behind its place were lost", "webhook", l.d.ID)
+	l.e.core.Log.Warn("webhook restarted: events after its position were lost", "webhook", l.d.ID)
 	l.changed = true
 	return true
 }
@@ -287,7 +287,7 @@ func (l *webhookLine) giveUp(ctx context.Context, w *webhookWaiting) {
 		l.state.Failing = 0 // nothing is tried any more
 	}
 	l.e.webhookQueue.total.WithLabelValues("given_up").Inc()
-	l.e.core.WarnSeldom("mails-webhook-given-up", "a webhook's event was given up", "webhook", l.d.ID, "tries", w.tries, "error", l.state.Error)
+	l.e.core.WarnSeldom("mails-webhook-given-up", "webhook delivery abandoned", "webhook", l.d.ID, "tries", w.tries, "error", l.state.Error)
 	l.tell(ctx)
 }
 

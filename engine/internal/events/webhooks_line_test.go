@@ -67,7 +67,7 @@ func TestARefusedEventHoldsUpNoOther(t *testing.T) {
 		w.Create("BAD", plainCode)
 		w.createSome("GOOD-", 110)
 		await.Until(t, "the webhook", func() bool { return len(shop.types()) == 110 && state().Waiting == 1 })
-		if now := state(); now.Error != "the receiver answered 500" || now.FailingSince == 0 || !now.Active {
+		if now := state(); now.Error != "the endpoint returned 500" || now.FailingSince == 0 || !now.Active {
 			t.Errorf("%+v does not say that an event waits", now)
 		}
 		w.reopen(shop)
@@ -239,7 +239,7 @@ func TestAReceiverThatIsGone(t *testing.T) {
 	w, state := newHook(t, shop, 1)
 	w.Create("ONE", plainCode)
 	await.Until(t, "the webhook", func() bool { return !state().Active })
-	if now := state(); !strings.HasPrefix(now.Error, "Switched off") || shop.requests() != 1 {
+	if now := state(); !strings.HasPrefix(now.Error, "Disabled") || shop.requests() != 1 {
 		t.Errorf("%+v after %d requests", now, shop.requests())
 	}
 }

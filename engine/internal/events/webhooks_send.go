@@ -77,22 +77,22 @@ func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.E
 // endWebhook switches a webhook off whose receiver takes nothing any more, and tells those who manage the team.
 func (e *Events) endWebhook(ctx context.Context, d *catalog.Document, body *webhookBody, why string) {
 	ended := *body
-	ended.Active, ended.Why = false, "Switched off, since the receiver takes no events any more: "+why
+	ended.Active, ended.Why = false, "Disabled because the endpoint no longer accepts events: "+why
 	text, err := json.Marshal(&ended)
 	if err == nil {
 		err = e.core.ChangeSent(ctx, &catalog.PutDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Basis: d.Version, Body: text})
 	}
 	if err != nil {
-		e.core.Log.Debug("a webhook is not switched off yet", "webhook", d.ID, "error", err)
+		e.core.Log.Debug("failed to disable a webhook", "webhook", d.ID, "error", err)
 		return
 	}
-	e.core.Log.Warn("a webhook was switched off", "webhook", d.ID, "error", why)
+	e.core.Log.Warn("webhook disabled", "webhook", d.ID, "error", why)
 	e.webhookQueue.total.WithLabelValues("ended").Inc()
 	e.Tells(ctx, mails.WebhookEnded, "/console/webhooks", map[string]string{"address": body.URL, "error": why})
 }
 
 func newWebhooksTotal(reg prometheus.Registerer) *prometheus.CounterVec {
 	return newTotal(reg, prometheus.CounterOpts{Name: "scrip_engine_webhooks_total",
-		Help: "Events for webhooks by outcome: sent, failed (and tried again), or given_up; ended are webhooks that were switched off."},
+		Help: "Webhook events by outcome: sent, failed (and retried), or given_up; ended counts disabled webhooks."},
 		"sent", "failed", "given_up", "ended")
 }

@@ -155,7 +155,7 @@ func (e *Events) keepWebhookState(ctx context.Context, d *catalog.Document, body
 		}
 		now := e.webhookState(d, body)
 		if now.version == state.version {
-			e.core.Log.Debug("a webhook's place is not written down", "webhook", d.ID, "error", err)
+			e.core.Log.Debug("failed to store webhook position", "webhook", d.ID, "error", err)
 			return // the next time writes it
 		}
 		for _, sent := range now.Last {
@@ -176,7 +176,7 @@ func (e *Events) noteDelivery(ctx context.Context, d *catalog.Document, body *we
 			return
 		}
 	}
-	e.core.Log.Debug("what was sent again is not written down", "webhook", d.ID, "event", sent.ID)
+	e.core.Log.Debug("failed to record webhook redeliveries", "webhook", d.ID, "event", sent.ID)
 }
 
 func (e *Events) putWebhookState(ctx context.Context, d *catalog.Document, state *webhookState) error {

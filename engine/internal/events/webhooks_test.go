@@ -45,14 +45,14 @@ func (r *receiver) Send(_ context.Context, m *webhooks.Message) (int, error) {
 		return refusal.Status, refusal
 	}
 	if r.deaf {
-		return 500, errors.New("the receiver answered 500")
+		return 500, errors.New("the endpoint returned 500")
 	}
 	var event wire.Event
 	if err := json.Unmarshal(m.Body, &event); err != nil || event.ID != m.ID {
 		return 400, errors.New("no event")
 	}
 	if r.refuses != "" && strings.HasPrefix(event.Data.Code, r.refuses) {
-		return 500, errors.New("the receiver answered 500")
+		return 500, errors.New("the endpoint returned 500")
 	}
 	r.got, r.signers, r.bodies = append(r.got, event), append(r.signers, append([]string{m.Secret}, m.Former...)), append(r.bodies, string(m.Body))
 	return 200, nil
@@ -158,7 +158,7 @@ func TestWebhooks(t *testing.T) {
 	await.Until(t, "the webhook", func() bool {
 		now, err := w.events.Webhook(t.Context(), w.Call, hook.ID)
 		w.OK(err)
-		return now.Error == "the receiver answered 500" && now.NextAt > now.FailingSince
+		return now.Error == "the endpoint returned 500" && now.NextAt > now.FailingSince
 	})
 	w.reopen(shop)
 	w.Create("TWO", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100}}`)

@@ -168,7 +168,7 @@ func (n *Publishing) named(ctx context.Context) error {
 		return err
 	}
 	if r.Group != n.Group {
-		return core.Field(n.C, wire.KeyNotSupported, "voucher", "lives on another shard than the customer, and this version publishes only what is on one shard together")
+		return core.Field(n.C, wire.KeyNotSupported, "voucher", "is on a different shard than the customer; assigning codes across shards is not supported")
 	}
 	if v.Campaign != 0 {
 		n.campaign = n.E.core.Catalog.View().Campaign(v.Campaign)
@@ -176,7 +176,7 @@ func (n *Publishing) named(ctx context.Context) error {
 	if said := n.Req.Campaign; said != nil {
 		of, ok := n.E.core.Catalog.View().CampaignByRef(n.P.Ordinal, cmp.Or(said.ID, said.Name))
 		if !ok || of.Ordinal != v.Campaign || said.Count.Or(1) != 1 {
-			return core.Field(n.C, wire.KeyInvalidPublishParams, "voucher", "excludes campaign, unless it is one code of that campaign")
+			return core.Field(n.C, wire.KeyInvalidPublishParams, "voucher", "cannot be combined with campaign unless it is a single code of that campaign")
 		}
 	}
 	if v.Holder == (coupon.ID{}) {
@@ -208,7 +208,7 @@ func (n *Publishing) ofCampaign(ctx context.Context) (err error) {
 	case said.Count.Or(1) < 1 || said.Count.Or(1) > coupon.PublishedCodesMax:
 		return core.Field(n.C, wire.KeyInvalidPublishParams, "campaign.count", fmt.Sprintf("must be from 1 to %d", coupon.PublishedCodesMax))
 	case n.body.Once && n.want > 1:
-		return core.Field(n.C, wire.KeyInvalidPublishParams, "campaign.count", "must be 1 where a customer gets one code only (join_once)")
+		return core.Field(n.C, wire.KeyInvalidPublishParams, "campaign.count", "must be 1 when each customer gets only one code (join_once)")
 	}
 	n.openPool(n.E.offers.KeptSpans(n.E.core.Catalog.View(), n.campaign))
 	if n.campaign.Type == wire.CampaignAutoUpdate {
@@ -244,7 +244,7 @@ func (n *Publishing) run(ctx context.Context) (*wire.Publication, error) {
 	if n.clashes == offers.AttemptsMax {
 		return nil, n.noTexts()
 	}
-	return nil, core.Fail(n.C, wire.KeyUnavailable, "The codes kept changing under the request; try again")
+	return nil, core.Fail(n.C, wire.KeyUnavailable, "The codes were modified concurrently; try again")
 }
 
 func (n *Publishing) propose(ctx context.Context) (shard.Reply, error) {
@@ -296,7 +296,7 @@ func (n *Publishing) settle(ctx context.Context, r *shard.Reply) (done bool, err
 		return false, nil
 	case coupon.DuplicateFound, coupon.CodeBlocked:
 		if r.Scope == shard.ScopeCustomer {
-			e := core.Refused(n.C, r.Outcome, "A publication with this source_id went to another customer, or gave another code")
+			e := core.Refused(n.C, r.Outcome, "A publication with this source_id already exists for another customer or code")
 			e.Field = "source_id"
 			return false, e
 		}
@@ -320,9 +320,9 @@ func (n *Publishing) settle(ctx context.Context, r *shard.Reply) (done bool, err
 }
 
 func (n *Publishing) empty() error {
-	e := core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "Every code of the campaign "+n.campaign.Name+" is taken")
+	e := core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "All codes of the campaign "+n.campaign.Name+" are assigned")
 	if len(n.kept) > 0 {
-		e.Details += ", or kept for a file"
+		e.Details += " or reserved for an export"
 	}
 	e.ResourceID, e.ResourceType = n.campaign.ID, "campaign"
 	return e

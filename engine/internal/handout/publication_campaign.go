@@ -48,7 +48,7 @@ func (n *Publishing) openPool(kept shard.Spans) {
 func (n *Publishing) leaveKept(v catalog.View) (again bool, err error) {
 	switch kept := n.E.offers.KeptSpans(v, n.campaign); {
 	case n.pool == nil && kept.Has(n.issued):
-		return false, core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "The code is kept for a file")
+		return false, core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "The code is reserved for an export")
 	case n.pool != nil && !slices.Equal(kept, n.kept):
 		n.letGo()
 		n.openPool(kept)

@@ -39,7 +39,7 @@ func (n *Publishing) draw(missing int) error {
 }
 
 func (n *Publishing) noTexts() error {
-	return core.Field(n.C, wire.KeyInvalidCodeConfig, "code_config", "The pattern has hardly a free code left")
+	return core.Field(n.C, wire.KeyInvalidCodeConfig, "code_config", "The code pattern is nearly exhausted")
 }
 
 func (n *Publishing) has(h coupon.Hash) bool {

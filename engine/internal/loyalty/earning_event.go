@@ -24,7 +24,7 @@ func eventOfRule(c *core.Call, field, event string) (string, error) {
 	case event == wire.EventOrderPaid:
 		return "", nil
 	case strings.HasPrefix(event, "order."), strings.HasPrefix(event, "customer."):
-		return "", core.Field(c, wire.KeyNotSupported, field, "must be "+wire.EventOrderPaid+" or the name of a custom event; this version gives no points for "+event)
+		return "", core.Field(c, wire.KeyNotSupported, field, "must be "+wire.EventOrderPaid+" or the name of a custom event; earning points for "+event+" is not supported")
 	}
 	return event, nil
 }
@@ -36,9 +36,9 @@ func checkEarnedFor(event string, w *wire.EarnedPoints) (field, why string) {
 	case w.Type != wire.EarnProportional || byEvent == (event != ""):
 		return "", ""
 	case byEvent:
-		return ".calculation_type", "needs a custom event, and the rule is for orders"
+		return ".calculation_type", "requires a custom event, but the rule is for orders"
 	}
-	return ".calculation_type", "needs an order, and " + event + " is a custom event: it can be " + wire.EarnByEventMetadata
+	return ".calculation_type", "requires an order, but " + event + " is a custom event: use " + wire.EarnByEventMetadata
 }
 
 // settleEvent gives the points of every rule that is about an event. What a page of the shop says that its
@@ -173,7 +173,7 @@ func (e *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.CustomE
 	case missing:
 		return nil, core.MissingRef(c, "voucher", req.Loyalty.Code, "loyalty.code")
 	case !l.View.InPoints():
-		return nil, core.Field(c, wire.KeyInvalidPayload, "loyalty.code", "is no loyalty card")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "loyalty.code", "is not a loyalty card")
 	}
 	return &shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, nil
 }

@@ -27,7 +27,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 		return nil, err
 	}
 	if len(req) == 0 {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body is a list of earning rules, and has none")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body must list at least one earning rule")
 	}
 	bodies := make([]json.RawMessage, len(req))
 	for i := range req {
@@ -71,7 +71,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 		}{found.ID, req[i]}
 		put := &catalog.PutDocument{Project: found.Project, Kind: earningRuleKind.Kind, Campaign: found.Ordinal, Body: body}
 		if tooMany { // unless a retry asks for rules that are among them
-			refusal := core.Fail(&c, wire.KeyInvalidPayload, "A program has at most "+strconv.Itoa(earningRulesMax)+" earning rules")
+			refusal := core.Fail(&c, wire.KeyInvalidPayload, "A program can have at most "+strconv.Itoa(earningRulesMax)+" earning rules")
 			if _, err := e.core.InsteadOf(ctx, refusal, &one, core.OpEarningRule, said, put); err != nil {
 				return nil, err
 			}
@@ -108,7 +108,7 @@ func (e *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent)
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, why)
 	}
 	if r.Event != "" && r.Wait > 0 {
-		return nil, core.Field(c, wire.KeyNotSupported, at+"pending_points", "is for orders: points for events come at once")
+		return nil, core.Field(c, wire.KeyNotSupported, at+"pending_points", "is only for orders: points for events are credited immediately")
 	}
 	if field, why := checkEarnedFor(r.Event, &r.Loyalty); why != "" {
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, why)
@@ -122,7 +122,7 @@ func (e *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent)
 			return nil, core.MissingRef(c, "validation rule", r.Rule, at+"validation_rule_id")
 		}
 		if rules, ok := e.offers.Rules.Of(rule); !ok || len(rules.Limits()) > 0 {
-			return nil, core.Field(c, wire.KeyNotSupported, at+"validation_rule_id", "names a rule that counts redemptions, and an order that earns points is none")
+			return nil, core.Field(c, wire.KeyNotSupported, at+"validation_rule_id", "refers to a rule that counts redemptions, which cannot be used to earn points")
 		}
 	}
 	if field, why := offers.CheckPointsEnd(r.Ends); why != "" {
@@ -147,7 +147,7 @@ func checkEarned(w *wire.EarnedPoints) (field, why string) {
 	case w.Type == wire.EarnFixed:
 		return "", ""
 	case w.CalculationType == "":
-		return ".calculation_type", "is required where points are " + wire.EarnProportional
+		return ".calculation_type", "is required when points are " + wire.EarnProportional
 	}
 	rate, place := rateOf(w)
 	switch {
@@ -158,7 +158,7 @@ func checkEarned(w *wire.EarnedPoints) (field, why string) {
 	case !valid(rate.Points):
 		return place + ".points", points
 	case (w.CalculationType == wire.EarnByOrderMetadata || w.CalculationType == wire.EarnByEventMetadata) && rate.Property == "":
-		return place + ".property", "is required: the member of the metadata that is counted"
+		return place + ".property", "is required: the metadata key to count"
 	}
 	for i, t := range targetsOf(rate) {
 		if t.ID == "" || t.Object == "" {
@@ -293,7 +293,7 @@ func (e *Loyalty) editEarningRule(ctx context.Context, c *core.Call, program, id
 	d, err := e.core.EditDocument(ctx, c, earningRuleKind, id, said, func(old *catalog.Document) (string, json.RawMessage, error) {
 		now, ok := e.offers.Earnings.Of(old)
 		if !ok {
-			return "", nil, core.Fail(c, wire.KeyNotSupported, "This version cannot read the earning rule, which a later one wrote")
+			return "", nil, core.Fail(c, wire.KeyNotSupported, "The earning rule was written by a newer version and cannot be read")
 		}
 		changed := *now
 		edit(&changed)

@@ -108,7 +108,7 @@ func (e *Loyalty) runEarnings(ctx context.Context) {
 		}
 		if err := e.settleOrders(ctx, &run); err != nil && ctx.Err() == nil {
 			if _, due := e.core.Seldom.Due("earnings", time.Now()); due {
-				e.core.Log.Warn("points of orders wait", "error", err)
+				e.core.Log.Warn("order points delayed", "error", err)
 			}
 		}
 	}
@@ -208,7 +208,7 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 		if err := e.settleOrder(ctx, &c, g, &rec); err != nil && !offers.IsForGood(err) {
 			return err
 		} else if err != nil {
-			e.core.Log.Warn("an order earns no points", "record", rec.Seq, "error", err)
+			e.core.Log.Warn("failed to credit points for an order", "record", rec.Seq, "error", err)
 		}
 		run.after[g.Index] = seq
 	}

@@ -18,7 +18,7 @@ import (
 
 // errEarnedMeanwhile: another order has earned something on the card, or somebody else has settled
 // this one, since it was read.
-var errEarnedMeanwhile = errors.New("what orders have earned on the card has changed")
+var errEarnedMeanwhile = errors.New("the card's earned points have changed")
 
 // reasonCanceled is stored in ledger entries and compared by readEarned. Do not reword it.
 const reasonCanceled = "the order was cancelled"
@@ -33,7 +33,7 @@ func (e *Loyalty) again(ctx context.Context, c *core.Call, settle func() error) 
 			return err
 		}
 	}
-	return core.Fail(c, wire.KeyUnavailable, "The card kept changing; the order is looked at again")
+	return core.Fail(c, wire.KeyUnavailable, "The card was modified concurrently; the order will be processed again")
 }
 
 // seenOn is the record up to which is known what orders have earned on a card.
@@ -87,7 +87,7 @@ func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrde
 			return core.Refused(c, reply.Outcome, "")
 		}
 	}
-	return core.Fail(c, wire.KeyUnavailable, "The balance kept changing; the points are taken off later")
+	return core.Fail(c, wire.KeyUnavailable, "The balance was modified concurrently; the points will be deducted later")
 }
 
 // freeOn is how many points can be taken off a card. Where they are fewer than wanted, its reservations end, and then

@@ -26,7 +26,7 @@ func (e *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer 
 	}
 	switch {
 	case givesNone(err):
-		e.core.Log.Warn("a customer cannot join a program, and earns nothing", "program", program.ID, "error", err)
+		e.core.Log.Warn("failed to enroll a customer; no points credited", "program", program.ID, "error", err)
 		return nil, nil
 	case err != nil || card.Now >= card.View.Until:
 		return nil, err

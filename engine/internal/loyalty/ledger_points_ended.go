@@ -30,7 +30,7 @@ func (e *Loyalty) runEndedPoints(ctx context.Context) {
 		for _, g := range e.core.Shards {
 			if err := e.noteEndedPoints(ctx, g); err != nil && ctx.Err() == nil {
 				if _, due := e.core.Seldom.Due("points", time.Now()); due {
-					e.core.Log.Warn("points that have ended are gone, and wait for their entries in the ledgers", "error", err)
+					e.core.Log.Warn("ledger entries for expired points are delayed", "error", err)
 				}
 			}
 		}

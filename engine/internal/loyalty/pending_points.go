@@ -246,7 +246,7 @@ func (e *Loyalty) editPending(ctx context.Context, c *core.Call, program, member
 	case reply.Outcome == coupon.NotFound, reply.Outcome == coupon.LookAgain:
 		return nil, core.Missing(c, "pending points", id)
 	case reply.Outcome == coupon.InvalidAmount:
-		return nil, core.Field(c, wire.KeyInvalidAddBalanceParams, "points", "takes more than is pending")
+		return nil, core.Field(c, wire.KeyInvalidAddBalanceParams, "points", "exceeds the pending points")
 	case reply.Outcome != coupon.OK:
 		return nil, core.Refused(c, reply.Outcome, "")
 	}

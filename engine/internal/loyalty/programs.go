@@ -17,7 +17,7 @@ import (
 func (e *Loyalty) CreateLoyaltyProgram(ctx context.Context, c core.Call, req *wire.CampaignCreate) (*wire.Campaign, error) {
 	program := *req
 	if program.CampaignType = cmp.Or(req.CampaignType, wire.CampaignLoyaltyProgram); program.CampaignType != wire.CampaignLoyaltyProgram {
-		return nil, core.Field(&c, wire.KeyInvalidCampaignParams, "campaign_type", "must be "+wire.CampaignLoyaltyProgram+" here, or be left out")
+		return nil, core.Field(&c, wire.KeyInvalidCampaignParams, "campaign_type", "must be "+wire.CampaignLoyaltyProgram+" or omitted")
 	}
 	if req.Voucher != nil && req.Voucher.Type == "" { // there is one that it can be
 		card := *req.Voucher

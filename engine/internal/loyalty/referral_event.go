@@ -22,7 +22,7 @@ func (e *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custom
 	case err != nil:
 		return nil, err
 	case refusal == nil && e.offers.IsReferrer(&l.View, who, ""):
-		refusal = core.Fail(c, wire.KeyReferrerNotPermittedToRedeem, "The referral code is the customer's own")
+		refusal = core.Fail(c, wire.KeyReferrerNotPermittedToRedeem, "Customers cannot use their own referral code")
 	case refusal == nil:
 		refusal = e.isClosed(c, l)
 	}
@@ -54,7 +54,7 @@ func (e *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.Cust
 	case err != nil:
 		return nil, nil, err
 	case !l.View.Referral || l.View.Holder == (coupon.ID{}):
-		return nil, core.Field(c, wire.KeyInvalidPayload, "referral.code", "is no referral code that somebody has"), nil
+		return nil, core.Field(c, wire.KeyInvalidPayload, "referral.code", "is not an assigned referral code"), nil
 	}
 	return l, nil, nil
 }
@@ -80,7 +80,7 @@ func (e *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.Cu
 			return l, nil, nil
 		}
 	}
-	return nil, core.Field(c, wire.KeyInvalidPayload, "referral.referrer_id", "has no code of a program whose referrals succeed by "+req.Event), nil
+	return nil, core.Field(c, wire.KeyInvalidPayload, "referral.referrer_id", "has no code in a referral program with the conversion event "+req.Event), nil
 }
 
 // isClosed says why a code refers nobody at the moment.

@@ -254,7 +254,7 @@ func (e *Loyalty) knowReferees(ctx context.Context, c *core.Call, code *shard.Co
 		case r.Source.IsZero():
 			return nil, core.Field(c, wire.KeyInvalidCustomer, field, "must have an id, a source_id, an email or a phone")
 		case code.Holder != (coupon.ID{}) && e.offers.IsReferrer(code, r.Who(), said[i].Email):
-			return nil, core.Field(c, wire.KeyReferrerNotPermittedToRedeem, field, "has the code: nobody refers himself")
+			return nil, core.Field(c, wire.KeyReferrerNotPermittedToRedeem, field, "is the code's owner: customers cannot refer themselves")
 		}
 	}
 	for i := range refs {
@@ -285,11 +285,11 @@ func (e *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, 
 	at := slices.IndexFunc(all, func(r referee) bool { return r.id == e.offers.LeadingID(id) })
 	switch {
 	case id == e.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal):
-		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "is the referrer, who has the code")
+		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "is the referrer who owns the code")
 	case at < 0:
 		return core.Missing(&c, "holder", holder)
 	case all[at].said == nil:
-		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "has come by the code already, which cannot be undone here: roll the redemption back")
+		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "has already redeemed the code: roll back the redemption instead")
 	}
 	for range core.EditAttemptsMax {
 		left, err := e.withoutReferee(ctx, &c, all[at].said, all[at].id)
@@ -297,7 +297,7 @@ func (e *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, 
 			return err
 		}
 	}
-	return core.Fail(&c, wire.KeyUnavailable, "The referees kept changing under the request; try again")
+	return core.Fail(&c, wire.KeyUnavailable, "The referees were modified concurrently; try again")
 }
 
 // withoutReferee removes a customer from what one request has said. False: it was changed meanwhile.

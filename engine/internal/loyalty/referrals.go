@@ -50,7 +50,7 @@ func (e *Loyalty) runReferrals(ctx context.Context) {
 		for _, c := range programs {
 			if err := e.settleReferrals(ctx, c); err != nil && ctx.Err() == nil {
 				if _, due := e.core.Seldom.Due("referral", time.Now()); due {
-					e.core.Log.Warn("rewards of referrals wait", "campaign", c.ID, "error", err)
+					e.core.Log.Warn("referral rewards delayed", "campaign", c.ID, "error", err)
 				}
 			}
 		}
@@ -107,7 +107,7 @@ func (e *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campaig
 			if err := e.settleReferral(ctx, &c, campaign, g, &rec); err != nil && !offers.IsForGood(err) {
 				return err
 			} else if err != nil {
-				e.core.Log.Warn("a referral has no reward", "record", rec.Seq, "error", err)
+				e.core.Log.Warn("failed to issue a referral reward", "record", rec.Seq, "error", err)
 			}
 		}
 		if settled == 0 {

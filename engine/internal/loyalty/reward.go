@@ -82,7 +82,7 @@ func (e *Loyalty) rewardBody(c *core.Call, r *offers.RewardContent, req *wire.Re
 	case r.Name == "":
 		return nil, core.Field(c, wire.KeyInvalidPayload, "name", "is required")
 	case r.Campaign == "" && r.Product == "" && r.SKU == "" && r.Coin == nil:
-		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters", "must name a campaign or a product, or have coin: what the member gets")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters", "must specify the reward as campaign, product or coin")
 	}
 	if err := core.CheckBytes(c, wire.KeyInvalidPayload, "metadata", len(r.Metadata), coupon.MetadataBytesMax); err != nil {
 		return nil, err
@@ -99,7 +99,7 @@ func (e *Loyalty) placeReward(c *core.Call, r *offers.RewardContent, q *wire.Rew
 		return placeCoin(c, r, q)
 	}
 	if q.Campaign != nil && q.Product != nil {
-		return core.Field(c, wire.KeyInvalidPayload, "parameters.product", "excludes campaign")
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.product", "cannot be combined with campaign")
 	}
 	if q.Campaign != nil {
 		given, ok := v.CampaignByRef(c.Caller.Project, q.Campaign.ID)
@@ -107,7 +107,7 @@ func (e *Loyalty) placeReward(c *core.Call, r *offers.RewardContent, q *wire.Rew
 		case !ok:
 			return core.MissingRef(c, "campaign", q.Campaign.ID, "parameters.campaign.id")
 		case given.Type != wire.CampaignAutoUpdate || len(given.Referral) > 0 || offers.IsPromotion(given):
-			return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign.id", "must have vouchers, and the type AUTO_UPDATE, so that there is always a code")
+			return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign.id", "must be a voucher campaign of type AUTO_UPDATE, so that a code is always available")
 		}
 		r.Campaign = given.ID
 	}
@@ -180,9 +180,9 @@ func (e *Loyalty) priceOf(c *core.Call, reward *catalog.Document, req *wire.Rewa
 	}
 	switch pays := e.isCoin(reward); {
 	case pays && points != 0:
-		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "is no part of a reward that pays with points: the member says how many she spends")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "does not apply to pay-with-points rewards: the member chooses how many points to spend")
 	case !pays && (points < 1 || coupon.CheckAmount(points) != nil):
-		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "is required, and must be at least 1: what the reward costs")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "is required and must be at least 1: the cost of the reward")
 	}
 	text, err := json.Marshal(&offers.RewardContent{Points: points})
 	return text, offers.OrNil(c, err)

@@ -40,9 +40,9 @@ func placeCoin(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) 
 	worth, points := int64(q.Coin.ExchangeRatio.Value), q.Coin.PointsRatio.Or(1)
 	switch {
 	case q.Campaign != nil || q.Product != nil:
-		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin", "excludes campaign and product")
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin", "cannot be combined with campaign or product")
 	case worth < 1 || worth > ratioMax*100:
-		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin.exchange_ratio", "must be from 0.01 to 1,000,000,000: what the points are worth")
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin.exchange_ratio", "must be from 0.01 to 1,000,000,000: the value of the points")
 	case points < 1 || points > ratioMax:
 		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin.points_ratio", "must be from 1 to 1,000,000,000")
 	}

@@ -43,9 +43,9 @@ func (e *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, member
 	case givesNone(err):
 		var why *wire.Error
 		_ = errors.As(err, &why) // that is what givesNone has found
-		return nil, core.Fail(&c, why.Key, strings.TrimSpace("The reward cannot be given, and the points are on the card again. "+why.Details))
+		return nil, core.Fail(&c, why.Key, strings.TrimSpace("The reward could not be issued, so the points were refunded. "+why.Details))
 	case err != nil:
-		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The points are spent, and the reward follows: "+err.Error())
+		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The points were deducted and the reward will be issued later: "+err.Error())
 	}
 	one.Reward = e.offers.RewardOf(e.core.Catalog.View(), &rec)
 	return one, nil
@@ -108,7 +108,7 @@ func (e *Loyalty) giveReward(ctx context.Context, g *core.ShardGroup, red *shard
 	if !givesNone(err) {
 		return err
 	}
-	e.core.Log.Warn("a reward cannot be given, and its points go back", "redemption", id, "error", err)
+	e.core.Log.Warn("failed to issue a reward; refunding its points", "redemption", id, "error", err)
 	if _, back := e.offers.Rollback(ctx, c, id, &wire.RollbackRequest{Reason: "the reward could not be given"}); back != nil && !core.IsKey(back, wire.KeyAlreadyRolledBack) {
 		return back
 	}

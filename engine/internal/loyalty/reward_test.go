@@ -23,7 +23,7 @@ func TestRewardsAreGivenOnceAndGoBack(t *testing.T) {
 		reward, err := w.loyalty.CreateReward(ctx, w.Call, basetest.Decode[wire.RewardPut](t, `{"name":"a code","parameters":{"campaign":{"id":"`+thanks.ID+`"}}}`))
 		w.OK(err)
 		body := `"customer":{"source_id":"ann"},"reward":{"id":"` + reward.ID + `"}`
-		for id, details := range map[string]string{reward.ID: "has no such reward to give", "rew_x": "Cannot find reward with id rew_x"} {
+		for id, details := range map[string]string{reward.ID: "The reward is unavailable", "rew_x": "Cannot find reward with id rew_x"} {
 			e := w.Refused(card, `,"customer":{"source_id":"ann"},"reward":{"id":"`+id+`"}`, wire.KeyRedemptionRulesViolated)
 			if e.Field != "reward.id" || !strings.Contains(e.Details, details) {
 				t.Errorf("%s: %+v", id, e)

@@ -32,7 +32,7 @@ func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program s
 		return nil, err
 	}
 	if len(req) == 0 {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body is a list of tiers, and has none")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body must list at least one tier")
 	}
 	contents := make([]*offers.LoyaltyTierContent, len(req))
 	for i := range req {
@@ -81,7 +81,7 @@ func (e *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string
 	v := e.core.Catalog.View()
 	t.EarningRules, err = readMappings(c, at+"earning_rules", req.EarningRules, func(id string) string {
 		if d, ok := v.DocumentByRef(program.Project, catalog.DocumentEarningRule, id); !ok || d.Campaign != program.Ordinal {
-			return "is no earning rule of the program"
+			return "is not an earning rule of the program"
 		}
 		return ""
 	})
@@ -102,10 +102,10 @@ func (e *Loyalty) hasPrice(v catalog.View, program *catalog.Campaign, id string)
 		ok = ok && d.ID == id
 	}
 	if !ok || d.Campaign != program.Ordinal {
-		return "is no reward of the program"
+		return "is not a reward of the program"
 	}
 	if e.isCoin(v.Document(d.Parent)) {
-		return "pays with points, which are worth the same in all tiers"
+		return "is a pay-with-points reward, whose value cannot vary by tier"
 	}
 	return ""
 }
@@ -123,7 +123,7 @@ func readMappings(c *core.Call, field string, said wire.Raw, refuses func(id str
 		switch err := wire.Decode(members[id], &m); {
 		case why != "":
 		case err != nil:
-			why = "is no mapping: " + err.Error()
+			why = "is not a valid mapping: " + err.Error()
 		case m.Type == wire.MappingMultiply && m.Multiplier.Set && m.Multiplier.Value <= multiplierMax && !m.Points.Set:
 		case m.Type == wire.MappingCustom && m.Points.Set && coupon.CheckAmount(m.Points.Value) == nil && !m.Multiplier.Set:
 		default:
@@ -144,13 +144,13 @@ func (e *Loyalty) tiersClash(c *core.Call, program *catalog.Campaign, fresh []*o
 		all = append(all, t.LoyaltyTierContent)
 	}
 	if len(all)+len(fresh) > tiersMax {
-		return core.Fail(c, wire.KeyInvalidPayload, "A program has at most "+strconv.Itoa(tiersMax)+" tiers")
+		return core.Fail(c, wire.KeyInvalidPayload, "A program can have at most "+strconv.Itoa(tiersMax)+" tiers")
 	}
 	for i, t := range fresh {
 		for _, other := range all {
 			switch at := "[" + strconv.Itoa(i) + "]."; {
 			case other.Name == t.Name:
-				return core.Field(c, wire.KeyDuplicateFound, at+"name", "is that of another tier of the program")
+				return core.Field(c, wire.KeyDuplicateFound, at+"name", "is already used by another tier of the program")
 			case other.Has(t.Points.From.Value) || t.Has(other.Points.From.Value):
 				return core.Field(c, wire.KeyInvalidPayload, at+"points", "overlap with those of the tier "+other.Name)
 			}
@@ -222,7 +222,7 @@ func showMappings(mappings map[string]wire.TierMapping) wire.Raw {
 	}
 	text, err := json.Marshal(mappings)
 	if err != nil {
-		panic("what was read from JSON has none: " + err.Error())
+		panic("re-encode JSON: " + err.Error())
 	}
 	return text
 }

@@ -53,7 +53,7 @@ func (e *Offers) noteOwn(ctx context.Context, c *core.Call, of coupon.ID, out *w
 }
 
 func (e *Offers) notedLater(why error) {
-	e.core.Log.Debug("a change of a balance comes into the audit log later", "error", why)
+	e.core.Log.Debug("audit entry for a balance change deferred", "error", why)
 }
 
 func JsonNumber(n int64) json.RawMessage { return strconv.AppendInt(nil, n, 10) }
@@ -68,7 +68,7 @@ func (e *Offers) runAudit(ctx context.Context) {
 			var err error
 			if after[g.Index], err = e.NoteMissing(ctx, g, after[g.Index]); err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
 				if _, due := e.core.Seldom.Due("audit", time.Now()); due {
-					e.core.Log.Warn("a change of a balance is not in the audit log yet", "error", err)
+					e.core.Log.Warn("failed to record a balance change in the audit log", "error", err)
 				}
 			}
 		}

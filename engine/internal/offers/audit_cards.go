@@ -94,7 +94,7 @@ func (e *Offers) NoteGiven(ctx context.Context, c *core.Call, rec *shard.Record)
 		return
 	}
 	if err := e.NoteOnce(ctx, c, by, body); err != nil {
-		e.core.Log.Debug("a card that was given comes into the audit log later", "error", err)
+		e.core.Log.Debug("audit entry for an issued card deferred", "error", err)
 	}
 }
 

@@ -95,7 +95,7 @@ func (e *Offers) noteDeletedCard(ctx context.Context, c *core.Call, v *shard.Cod
 	body := &catalog.Note{Project: c.Caller.Project, Event: "voucher.deleted", Object: id, Of: "deleted " + id,
 		Changes: []catalog.Change{{Field: BalanceField, Before: JsonNumber(v.Balance), After: JsonNumber(0)}}}
 	if err := e.NoteOnce(ctx, c, e.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		e.core.Log.Error("the audit log lacks what was on a deleted card", "voucher", id, "error", err)
+		e.core.Log.Error("failed to record a deleted card's balance in the audit log", "voucher", id, "error", err)
 	}
 }
 

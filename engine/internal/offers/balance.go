@@ -103,7 +103,7 @@ func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {
 	case amount == 0:
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "is required and must not be 0")
 	case amount < -coupon.AmountMax || amount > coupon.AmountMax:
-		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "is outside what an amount may be")
+		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "is outside the allowed range for amounts")
 	case amount < 0 && req.Goodwill:
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "must be at least 1")
 	}
@@ -113,7 +113,7 @@ func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {
 // mayChangeBalance refuses a code that is no card, another currency, and what needs a second person.
 func (e *Offers) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
 	if !l.View.IsGift {
-		return core.Field(c, wire.KeyInvalidAddBalanceParams, "", "The voucher is no card: it has no balance")
+		return core.Field(c, wire.KeyInvalidAddBalanceParams, "", "The voucher is not a gift or loyalty card, so it has no balance")
 	}
 	if err := inCurrency(c, wire.KeyInvalidAddBalanceParams, "currency", req.Currency, l.View.Currency); err != nil {
 		return err
@@ -152,19 +152,19 @@ func (e *Offers) notSpendable(v *shard.CodeView) string {
 	}
 	now := e.core.Clock.UnixMilli()
 	stands(v.Disabled, "it is disabled", "it is enabled")
-	stands(v.Until <= now, "it ended at "+coupon.FormatInstant(v.Until), "it has a later end")
-	stands(v.Limit != shard.Unlimited && v.Used >= v.Limit, "it was redeemed "+times(v.Used)+" and may be "+times(v.Limit), "it has a higher limit")
+	stands(v.Until <= now, "it expired at "+coupon.FormatInstant(v.Until), "its expiration date is extended")
+	stands(v.Limit != shard.Unlimited && v.Used >= v.Limit, "it was redeemed "+times(v.Used)+" and can be redeemed only "+times(v.Limit), "its limit is raised")
 	m := e.core.Catalog.View().Campaign(v.Campaign)
 	forHolder := v.Mask&shard.SpecHolderOnly != 0 || m != nil && m.Voucher.HolderOnly
-	stands(forHolder && v.Holder == (coupon.ID{}), "only a holder may spend it and it has none", "it has one")
+	stands(forHolder && v.Holder == (coupon.ID{}), "it is restricted to its owner but has none", "it is assigned to a customer")
 	if m != nil {
 		stands(!m.Active, "its campaign is disabled", "the campaign is enabled")
-		stands(m.End != 0 && m.End <= now, "its campaign ended at "+coupon.FormatInstant(m.End), "the campaign has a later end")
+		stands(m.End != 0 && m.End <= now, "its campaign ended at "+coupon.FormatInstant(m.End), "the campaign is extended")
 	}
 	if len(why) == 0 {
 		return ""
 	}
-	return "What is on the card cannot be spent: " + strings.Join(why, ", and ") + ". It can be once " + strings.Join(until, " and ") + "."
+	return "The balance cannot be spent: " + strings.Join(why, ", and ") + ". It becomes available once " + strings.Join(until, " and ") + "."
 }
 
 // backOnCard is notSpendable for what a rollback, or goods that came back, put on a card.
@@ -175,7 +175,7 @@ func (e *Offers) backOnCard(g *core.ShardGroup, rec *shard.Record) string {
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
 	if !l.View.Found || l.View.Deleted {
-		return "What is on the card cannot be spent: it was deleted."
+		return "The balance cannot be spent: the card was deleted."
 	}
 	return sentences(e.canceledCardNotice(rec), e.notSpendable(&l.View))
 }

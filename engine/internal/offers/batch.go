@@ -106,13 +106,13 @@ func (b *batch) find(it *batchItem, p *catalog.Project, item *wire.BatchItem) {
 		it.err = core.AsWire(&it.call, item.Invalid)
 		return
 	case item.Dry || item.Now != 0:
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "dry", "An item of a batch is redeemed; POST /v1/redemptions tries one out")
+		it.err = core.Field(&it.call, wire.KeyNotSupported, "dry", "Batches do not support dry runs; use POST /v1/redemptions")
 		return
 	case item.Sold:
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "sold", "is for POST /v1/redemptions")
+		it.err = core.Field(&it.call, wire.KeyNotSupported, "sold", "is only supported by POST /v1/redemptions")
 		return
 	case len(item.Redeemables) > 0 && item.Redeemables[0].Object == wire.ObjectPromotionStack:
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "redeemables[0].object", "An item of a batch redeems one voucher or promotion tier")
+		it.err = core.Field(&it.call, wire.KeyNotSupported, "redeemables[0].object", "Each batch item must redeem exactly one voucher or promotion tier")
 		return
 	case len(item.Redeemables) == 0:
 		it.err = core.NamesNothing(&it.call)
@@ -151,7 +151,7 @@ func (b *batch) decide(ctx context.Context, it *batchItem) {
 		return
 	}
 	if len(it.req.Redeemables) > 1 {
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "redeemables[1]", "An item of a batch redeems one voucher")
+		it.err = core.Field(&it.call, wire.KeyNotSupported, "redeemables[1]", "Each batch item must redeem exactly one voucher")
 		return
 	}
 	var known bool

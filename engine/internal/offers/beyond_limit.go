@@ -47,7 +47,7 @@ func (e *Offers) BeyondLimit(ctx context.Context, c core.Call, q BeyondLimitQuer
 	show := func(_ catalog.View, d *catalog.Document) wire.BeyondLimit {
 		entry, err := beyondOf(d)
 		if err != nil {
-			e.core.WarnSeldom(beyondKind.Name, "an entry of what was sold beyond the limit cannot be read, and is listed with its id and dates alone", "id", d.ID, "error", err)
+			e.core.WarnSeldom(beyondKind.Name, "unreadable over-limit sale; listing only its ID and dates", "id", d.ID, "error", err)
 		}
 		entry.HasOrder = e.hasOrder(&c, entry.OrderSourceID)
 		return entry.BeyondLimit
@@ -113,7 +113,7 @@ func (e *Offers) noteBeyond(ctx context.Context, c *core.Call, sale *madeSale, o
 		}
 	}
 	if err != nil && (len(out.Redemptions) > 0 || sale.isChange || added) {
-		return added, core.Fail(c, wire.KeyOutcomeUnknown, "Not all that was sold beyond the limit is in the list yet; send the sale again. "+core.AsWire(c, err).Details)
+		return added, core.Fail(c, wire.KeyOutcomeUnknown, "The over-limit sale is not fully recorded yet; send it again. "+core.AsWire(c, err).Details)
 	}
 	return added, OrNil(c, err)
 }
@@ -162,7 +162,7 @@ func (s *madeSale) beyond(p *catalog.Project, one *wire.Redeemable, red *wire.Re
 	case red.Gift != nil:
 		why, entry.Amount = wire.NewError(wire.KeyGiftAmountExceeded, ""), given-red.Gift.Amount
 	case s.isChange && red.Order != nil:
-		why = wire.NewError(wire.KeyQuantityExceeded, "It takes no more than before the change: it has ended, or its budget is spent")
+		why = wire.NewError(wire.KeyQuantityExceeded, "The discount cannot increase: the code has expired or its budget is spent")
 		entry.Amount -= red.Order.TotalAppliedDiscountAmount
 	}
 	if entry.Key, entry.Message, entry.Details = why.Key, why.Message, why.Details; why.Key == "" || entry.Amount <= 0 {
@@ -206,7 +206,7 @@ func (e *Offers) putBeyond(ctx context.Context, c *core.Call, p *catalog.Project
 		}
 		isNew = isNew || !there
 	}
-	return isNew, core.Fail(c, wire.KeyUnavailable, "The order is sent too often at once; try again")
+	return isNew, core.Fail(c, wire.KeyUnavailable, "Too many concurrent requests for this order; try again")
 }
 
 // dropBeyond takes out an entry which says that nothing was redeemed of a code that was: two requests have met.
@@ -231,7 +231,7 @@ func (e *Offers) makeRoomBeyond(ctx context.Context, c *core.Call, p *catalog.Pr
 		return entry.Status == wire.BeyondDone
 	}})
 	if len(done.Items) == 0 {
-		return core.Fail(c, wire.KeyCapacity, fmt.Sprintf("%d entries of what was sold beyond the limit are open: deal with some", beyondMax))
+		return core.Fail(c, wire.KeyCapacity, fmt.Sprintf("%d over-limit sales are awaiting review: resolve some first", beyondMax))
 	}
 	return e.deleteBeyond(ctx, done.Items[0])
 }

@@ -77,7 +77,7 @@ func (e *Offers) putSpot(ctx context.Context, c *core.Call, k core.DocumentKind,
 		case content.Name == "":
 			return nil, core.Field(c, wire.KeyInvalidPayload, "name", "is required")
 		case len(body) == 0 && e.core.Catalog.View().CountDocuments(c.Caller.Project, k.Kind) >= spotsMax:
-			return nil, core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project has at most %d branches, and as many tills", spotsMax))
+			return nil, core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d stores and the same number of registers", spotsMax))
 		case more != nil:
 			if err := more(&content); err != nil {
 				return nil, err
@@ -110,7 +110,7 @@ func (e *Offers) callersOfTill(c *core.Call, v catalog.View, field string, had [
 			return nil, core.MissingRef(c, "member", id, field)
 		}
 		if other := e.core.TillOf(v, c.Caller.Project, id); other != nil {
-			return nil, core.Field(c, wire.KeyInvalidPayload, field, "has one who is at another till, and has to be taken off there first: "+e.core.SpotContent(other).Name)
+			return nil, core.Field(c, wire.KeyInvalidPayload, field, "contains a user or key that must first be removed from another register: "+e.core.SpotContent(other).Name)
 		}
 	}
 	return ids, nil

@@ -47,7 +47,7 @@ func (e *Offers) emptyDay(c *core.Call, date string) (*wire.DaySums, error) {
 	if date != "" {
 		day, err := time.Parse(time.DateOnly, date)
 		if err != nil || day.Year() < 2000 {
-			return nil, core.Field(c, wire.KeyInvalidQueryParams, "date", "must be a day of this century, such as 2026-11-30")
+			return nil, core.Field(c, wire.KeyInvalidQueryParams, "date", "must be a date in this century, such as 2026-11-30")
 		}
 		at = time.Date(day.Year(), day.Month(), day.Day(), 12, 0, 0, 0, zone) // some days have no midnight
 	}

@@ -54,9 +54,9 @@ func (e *Offers) compileBranchLimit(c *core.Call, path string, w *wire.CampaignL
 	d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentBranch, w.BranchID)
 	switch {
 	case w.Scope != wire.ScopePerBranch && w.BranchID != "":
-		return core.Field(c, wire.KeyInvalidCampaignParams, path+".branch_id", "belongs to "+wire.ScopePerBranch)
+		return core.Field(c, wire.KeyInvalidCampaignParams, path+".branch_id", "is only allowed with "+wire.ScopePerBranch)
 	case w.Scope == wire.ScopePerBranch && v.CountDocuments(c.Caller.Project, catalog.DocumentBranch) == 0:
-		return core.Field(c, wire.KeyInvalidCampaignParams, path+".scope", "needs a branch, and the project has none")
+		return core.Field(c, wire.KeyInvalidCampaignParams, path+".scope", "requires a store, but the project has none")
 	case w.BranchID == wire.NoBranch:
 		l.Identifier = wire.NoBranch
 	case w.BranchID != "" && !ok:
@@ -122,12 +122,12 @@ func (r *Redemption) branchNames(m *catalog.Campaign) (open, closed []string) {
 func (r *Redemption) whereItHolds(m *catalog.Campaign) string {
 	names, _ := r.branchNames(m)
 	if len(names) == 0 {
-		return "The code holds only in branches that are closed"
+		return "This code is only valid at stores that are closed"
 	}
 	if len(names) > branchesNamedMax {
 		names = append(names[:branchesNamedMax], "…")
 	}
-	return "The code holds only in these branches: " + strings.Join(names, ", ")
+	return "This code is only valid at these stores: " + strings.Join(names, ", ")
 }
 
 // BranchBudgets lists the open branches in which the codes of a campaign hold, with what each has taken of its limits.

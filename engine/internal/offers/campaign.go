@@ -85,7 +85,7 @@ func (e *Offers) UpdateCampaign(ctx context.Context, c core.Call, ref string, re
 		}
 		return out, err
 	}
-	return nil, core.Fail(&c, wire.KeyUnavailable, "The campaign kept changing under the request; try again")
+	return nil, core.Fail(&c, wire.KeyUnavailable, "The campaign was modified concurrently; try again")
 }
 
 // updateOf is the catalog's form of an update of the campaign as it was read. With an

@@ -59,7 +59,7 @@ func (e *Offers) CreateCampaign(ctx context.Context, c core.Call, req *wire.Camp
 	}
 	campaign := e.core.Catalog.View().Campaign(reply.Ordinal)
 	if campaign == nil {
-		return nil, core.Fail(&c, wire.KeyInternalError, "the campaign is not there")
+		return nil, core.Fail(&c, wire.KeyInternalError, "the campaign does not exist")
 	}
 	if campaign.Deleted == 0 { // a retry may find it gone, and then nothing is left to do
 		if err := e.followUp(ctx, &c, campaign, req, &reply); err != nil {
@@ -98,7 +98,7 @@ func (e *Offers) followUp(ctx context.Context, c *core.Call, campaign *catalog.C
 // halfDone is the answer for an error after the campaign was written: to say that
 // nothing was done would not be true (P5). The same key does the rest.
 func halfDone(c *core.Call, err error) *wire.Error {
-	return core.Fail(c, wire.KeyOutcomeUnknown, "The campaign is written; what follows was not: "+err.Error())
+	return core.Fail(c, wire.KeyOutcomeUnknown, "The campaign was saved, but a later step failed: "+err.Error())
 }
 
 // soleCode issues the one code of a campaign that asked for one.
@@ -173,7 +173,7 @@ func (e *Offers) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.Cam
 	} else if req.CampaignType == "" {
 		body.CampaignType = want
 	} else if len(body.Referral) == 0 && req.CampaignType != want {
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "campaign_type", "must be "+want+" where vouchers are "+voucher.Type)
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "campaign_type", "must be "+want+" for vouchers of type "+voucher.Type)
 	}
 	return body, e.addGeneration(c, p, req, body)
 }
@@ -183,7 +183,7 @@ func checkCampaignName(c *core.Call, name string) error {
 		return core.Field(c, wire.KeyInvalidCampaignParams, "name", "is required")
 	}
 	if strings.ContainsFunc(name, unicode.IsControl) {
-		return core.Field(c, wire.KeyInvalidCampaignParams, "name", "must not have control characters: it is shown on terminals and in files")
+		return core.Field(c, wire.KeyInvalidCampaignParams, "name", "must not contain control characters")
 	}
 	return nil
 }
@@ -198,7 +198,7 @@ func (e *Offers) compileGiven(c *core.Call, p *catalog.Project, req *wire.Campai
 	case req.CampaignType == wire.CampaignPromotion:
 		return e.compilePromotion(c, req)
 	case req.Promotion != nil && len(req.Promotion.Tiers) > 0:
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "promotion", "belongs to a campaign of the type "+wire.CampaignPromotion)
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "promotion", "is only allowed in campaigns of type "+wire.CampaignPromotion)
 	case req.Voucher == nil:
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher", "is required")
 	}
@@ -208,7 +208,7 @@ func (e *Offers) compileGiven(c *core.Call, p *catalog.Project, req *wire.Campai
 // checkVoucherDates refuses dates that only the codes would have: they are those of the campaign.
 func checkVoucherDates(c *core.Call, v *wire.CampaignVoucher, start, end wire.Time) error {
 	if v != nil && (v.StartDate != 0 && v.StartDate != start || v.ExpirationDate != 0 && v.ExpirationDate != end) {
-		return core.Field(c, wire.KeyNotSupported, "voucher", "has other dates than the campaign, which are not carried out: give them to the campaign, or to a code")
+		return core.Field(c, wire.KeyNotSupported, "voucher", "cannot have different dates than the campaign: set them on the campaign or on a single code")
 	}
 	return nil
 }
@@ -274,7 +274,7 @@ func (e *Offers) compileCampaignGift(c *core.Call, p *catalog.Project, g *wire.G
 		return core.Field(c, wire.KeyInvalidCampaignParams, "voucher.gift.amount", "is required")
 	}
 	if err := coupon.CheckAmount(g.Amount.Value); err != nil {
-		return core.Field(c, wire.KeyInvalidCampaignParams, "voucher.gift.amount", "is outside what an amount may be")
+		return core.Field(c, wire.KeyInvalidCampaignParams, "voucher.gift.amount", "is outside the allowed range for amounts")
 	}
 	if g.Effect != "" && g.Effect != wire.EffectApplyToOrder {
 		return core.Field(c, wire.KeyNotSupported, "voucher.gift.effect", onlyOrderEffect)

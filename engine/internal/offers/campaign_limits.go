@@ -32,7 +32,7 @@ func (e *Offers) compileTerms(c *core.Call, voucherType string, t *wire.Campaign
 		}
 		same := func(other catalog.Limit) bool { return slices.Equal(other.AppendIdentity(nil), l.AppendIdentity(nil)) }
 		if j := slices.IndexFunc(out, same); j >= 0 {
-			return nil, core.Field(c, wire.KeyInvalidCampaignParams, path, fmt.Sprintf("is the limit of limits[%d] with another number", j))
+			return nil, core.Field(c, wire.KeyInvalidCampaignParams, path, fmt.Sprintf("conflicts with limits[%d], which sets the same limit to a different value", j))
 		}
 		out = append(out, l)
 	}
@@ -48,7 +48,7 @@ func (e *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.Ca
 		switch most, ok := m.most.Get(); {
 		case !ok:
 		case out.Measure != "":
-			return bad("."+m.name, "is a second number; a limit has one")
+			return bad("."+m.name, "is a second measure; use a separate limit for each")
 		case most < 1 || most > coupon.AmountMax:
 			return bad("."+m.name, "must be at least 1")
 		default:
@@ -59,15 +59,15 @@ func (e *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.Ca
 	case w.Scope == "":
 		return bad(".scope", "is required")
 	case w.Scope == wire.ScopePerIdentifier && w.Identifier == "":
-		return bad(".identifier", "is required: by what is counted")
+		return bad(".identifier", "is required: the identifier to count by")
 	case w.Scope != wire.ScopePerIdentifier && w.Identifier != "":
-		return bad(".identifier", "belongs to "+wire.ScopePerIdentifier)
+		return bad(".identifier", "is only allowed with "+wire.ScopePerIdentifier)
 	case out.Measure == "":
 		return bad("", "must have one of redemptions, discount_amount, gift_amount and order_amount")
 	case out.Measure == wire.MeasureGiftAmount && voucherType != wire.VoucherGift,
 		out.Measure == wire.MeasureDiscountAmount && voucherType != wire.VoucherDiscount,
 		out.Measure == wire.MeasureOrderAmount && voucherType == wire.VoucherLoyalty:
-		return bad("."+out.Measure, "is never reached by codes that are "+voucherType)
+		return bad("."+out.Measure, "does not apply to codes of type "+voucherType)
 	}
 	if err := e.compileBranchLimit(c, path, w, &out); err != nil {
 		return out, err
@@ -75,7 +75,7 @@ func (e *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.Ca
 	perCode := w.Scope == wire.ScopePerCode || w.Scope == wire.ScopePerCustomerPerCode
 	if len(e.core.Shards) > 1 && !perCode {
 		return out, core.Field(c, wire.KeyNotSupported, path+".scope",
-			"crosses shards: with several of them a limit can only be per code, or per customer and code")
+			"cannot span shards: with several shards, limits must be per code or per customer and code")
 	}
 	return out, nil
 }

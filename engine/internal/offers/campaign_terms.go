@@ -19,29 +19,29 @@ func (e *Offers) compileVoucherPatch(c *core.Call, campaign *catalog.Campaign, w
 		return p, nil
 	}
 	fixed := func(field, details string) error {
-		return core.Field(c, wire.KeyNotSupported, "voucher."+field, "cannot change: "+details)
+		return core.Field(c, wire.KeyNotSupported, "voucher."+field, "cannot be changed: "+details)
 	}
 	switch {
 	case w.Type != "" && w.Type != now.Type:
-		return p, fixed("type", "a campaign keeps the type of its codes")
+		return p, fixed("type", "the voucher type is fixed when the campaign is created")
 	case w.IsReferralCode.Or(false) && len(campaign.Referral) == 0:
-		return p, fixed("is_referral_code", "a campaign keeps the type of its codes")
+		return p, fixed("is_referral_code", "the voucher type is fixed when the campaign is created")
 	case w.HolderOnly.Set && w.HolderOnly.Or(false) != now.HolderOnly.Or(false) && !e.isBlank(campaign):
-		return p, fixed("holder_only", "whether codes need a holder is settled when the campaign is made")
+		return p, fixed("holder_only", "the owner restriction is fixed when the campaign is created")
 	case w.CodeConfig != nil && !has(now.CodeConfig, w.CodeConfig) && !e.isBlank(campaign):
-		return p, fixed("code_config", "how codes look is settled when the campaign is made")
+		return p, fixed("code_config", "the code format is fixed when the campaign is created")
 	case w.Gift != nil && w.Gift.Currency != "" && w.Gift.Currency != campaign.Voucher.Currency:
-		return p, fixed("gift.currency", "cards keep their currency")
+		return p, fixed("gift.currency", "the currency of cards is fixed")
 	case w.Gift != nil && w.Gift.Effect != "" && w.Gift.Effect != wire.EffectApplyToOrder:
 		return p, fixed("gift.effect", onlyOrderEffect)
 	case w.Redemption.IsUsed():
 		return p, fixed("redemption.redeemed_quantity", UsedIsOfCodes)
 	case w.Discount != nil && now.Discount == nil:
-		return p, core.Field(c, key, "voucher.discount", "does not belong to a "+now.Type)
+		return p, core.Field(c, key, "voucher.discount", "is not allowed for a "+now.Type)
 	case w.Gift != nil && now.Gift == nil:
-		return p, core.Field(c, key, "voucher.gift", "does not belong to a "+now.Type)
+		return p, core.Field(c, key, "voucher.gift", "is not allowed for a "+now.Type)
 	case w.LoyaltyCard != nil && now.LoyaltyCard == nil:
-		return p, core.Field(c, key, "voucher.loyalty_card", "does not belong to a "+now.Type)
+		return p, core.Field(c, key, "voucher.loyalty_card", "is not allowed for a "+now.Type)
 	}
 	if e.isBlank(campaign) {
 		if err := e.patchBlank(c, now, w, &p); err != nil {
@@ -142,10 +142,10 @@ func (e *Offers) campaignNotices(ctx context.Context, c *core.Call, was *catalog
 	}
 	limit := now.Voucher.Quantity
 	if before := was.Voucher.Quantity; limit != catalog.Unlimited && (before == catalog.Unlimited || limit < before) && used >= limit {
-		out = append(out, fmt.Sprintf("Codes that were redeemed %s or more cannot be redeemed any more.", times(limit)))
+		out = append(out, fmt.Sprintf("Codes that were redeemed %s or more can no longer be redeemed.", times(limit)))
 	}
 	if now.Voucher.PerCustomer > 0 && was.Voucher.PerCustomer == 0 && used > 0 {
-		out = append(out, "Uses from before the codes had a limit for each customer do not count for it.")
+		out = append(out, "Earlier uses of the codes do not count toward the new per-customer limit.")
 	}
 	if body.Limits.IsZero() {
 		return out
@@ -153,7 +153,7 @@ func (e *Offers) campaignNotices(ctx context.Context, c *core.Call, was *catalog
 	for _, l := range e.LimitsUsed(ctx, c, ProjectOf(c, e.core.Catalog.View()), now) {
 		for _, m := range limitMeasures(&l.CampaignLimit) {
 			if most, ok := m.most.Get(); ok && l.Used >= most {
-				out = append(out, fmt.Sprintf("The limit of %d %s is reached: it counts %d. No code of the campaign can take more of it.", most, m.name, l.Used))
+				out = append(out, fmt.Sprintf("The limit of %d %s is already reached: usage is %d. Redemptions that count toward it will be declined.", most, m.name, l.Used))
 			}
 		}
 	}

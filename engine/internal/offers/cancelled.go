@@ -68,5 +68,5 @@ func (r *Redemption) cancelledOrder() (field, details string) {
 	default:
 		field = "order.id"
 	}
-	return field, "The order was cancelled. If it is paid after all, change its status first"
+	return field, "The order was cancelled. If it has since been paid, update its status first"
 }

@@ -105,7 +105,7 @@ func (e *Offers) catalogPage(c *core.Call, p Page, desc *bool, after *uint32, of
 		return err
 	}
 	if len(b) != 4 {
-		return core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not one that this list gave out")
+		return core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor returned by this list")
 	}
 	*after, *offset = binary.LittleEndian.Uint32(b), 0
 	return nil

@@ -54,11 +54,11 @@ func (e *Offers) mayRename(c *core.Call, ref string, req *wire.CategoryPut) erro
 	}
 	page := v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: d.Project, Limit: 1, Match: func(m *catalog.Campaign) bool { return m.Category == d.Key }})
 	if page.Total > 0 {
-		return core.Field(c, wire.KeyInvalidPayload, "name", fmt.Sprintf("cannot change: %d campaigns have this category, such as %s", page.Total, page.Items[0].Name))
+		return core.Field(c, wire.KeyInvalidPayload, "name", fmt.Sprintf("cannot be changed: %d campaigns have this category, such as %s", page.Total, page.Items[0].Name))
 	}
 	rules := &ProjectOf(c, v).Stacking
 	if slices.Contains(slices.Concat(rules.ExclusiveCategories, rules.JointCategories, rules.Hierarchy), d.Key) {
-		return core.Field(c, wire.KeyInvalidPayload, "name", "cannot change: the stacking rules of the project name this category")
+		return core.Field(c, wire.KeyInvalidPayload, "name", "cannot be changed: the project's stacking rules use this category")
 	}
 	return nil
 }

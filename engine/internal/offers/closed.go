@@ -31,9 +31,9 @@ func (e *Offers) closedNotices(v *wire.Voucher, campaign *catalog.Campaign, enab
 	}
 	switch until := v.ExpirationDate; {
 	case until != 0 && until <= now && until != end:
-		out = append(out, "The code ended at "+until.String()+": it cannot be redeemed until it has a later end.")
+		out = append(out, "The code expired at "+until.String()+": it cannot be redeemed until its expiration date is extended.")
 	case end > now && until > end:
-		out = append(out, "The campaign ends at "+end.String()+", and this code with it.")
+		out = append(out, "The campaign ends at "+end.String()+", and this code expires with it.")
 	}
 	return out
 }
@@ -43,5 +43,5 @@ func campaignOver(m *catalog.Campaign, now wire.Time) string {
 	if m.End == 0 || wire.Time(m.End) > now {
 		return ""
 	}
-	return "The campaign ended at " + wire.Time(m.End).String() + ": its codes cannot be redeemed until it has a later end."
+	return "The campaign ended at " + wire.Time(m.End).String() + ": its codes cannot be redeemed until it is extended."
 }

@@ -25,7 +25,7 @@ func TestAnswersSayWhatStandsAgainstACode(t *testing.T) {
 		}
 	}
 	const percent = `{"discount":{"type":"PERCENT","percent_off":5}`
-	says("made with an end that is past", w.Create("OLD", percent+`,"expiration_date":"2001-01-01T00:00:00Z"}`).Notices, "The code ended at 2001-01-01T00:00:00.000Z")
+	says("made with an end that is past", w.Create("OLD", percent+`,"expiration_date":"2001-01-01T00:00:00Z"}`).Notices, "The code expired at 2001-01-01T00:00:00.000Z")
 	says("made as usual", w.Create("NEW", percent+`,"expiration_date":"2098-01-01T00:00:00Z"}`).Notices)
 	w.TenPercent("Sale", "", "")
 	w.Add("Sale", "OF", `{}`)
@@ -42,7 +42,7 @@ func TestAnswersSayWhatStandsAgainstACode(t *testing.T) {
 		return out.Notices
 	}
 	says("a campaign that goes on", change(`{"expiration_date":"2097-01-01T00:00:00Z"}`))
-	says("a code that outlives its campaign", update("OF", `{"expiration_date":"2098-01-01T00:00:00Z"}`), "The campaign ends at 2097-01-01T00:00:00.000Z, and this code with it")
+	says("a code that outlives its campaign", update("OF", `{"expiration_date":"2098-01-01T00:00:00Z"}`), "The campaign ends at 2097-01-01T00:00:00.000Z, and this code expires with it")
 	says("a campaign that is over", change(`{"expiration_date":"2001-01-01T00:00:00Z"}`), "The campaign ended at 2001-01-01")
 	says("a campaign that is over is described", change(`{"description":"x"}`))
 	says("more uses of a campaign that is over", update("OF", `{"redemption":{"quantity":7}}`), "The campaign ended at 2001-01-01")
@@ -57,7 +57,7 @@ func TestAnswersSayWhatStandsAgainstACode(t *testing.T) {
 	says("switched on in a campaign that is off", on.Notices, "The campaign ended at", "The campaign is disabled")
 	on, err = w.Offers.SetVoucherEnabled(t.Context(), w.Call, "OLD", true)
 	w.OK(err)
-	says("switched on after its end", on.Notices, "The code ended at")
+	says("switched on after its end", on.Notices, "The code expired at")
 	says("a later end", update("OLD", `{"expiration_date":null}`))
 	w.Redeem("OLD", `,"order":{"amount":1000}`)
 	const taken = "The code was redeemed once and may be once"
@@ -78,8 +78,8 @@ func TestMoneyThatCannotBeSpent(t *testing.T) {
 	w.Create("ANNS", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_only":true,"holder_id":"ann"}`)
 	for _, step := range [...]struct{ code, want string }{
 		{"ONCE", ""},
-		{"NOBODYS", "only a holder may spend it and it has none. It can be once it has one"},
-		{"ITS-CAMPAIGN", "only a holder may spend it and it has none. It can be once it has one"},
+		{"NOBODYS", "it is restricted to its owner but has none. It becomes available once it is assigned to a customer"},
+		{"ITS-CAMPAIGN", "it is restricted to its owner but has none. It becomes available once it is assigned to a customer"},
 		{"ANNS", ""},
 	} {
 		got, err := w.Offers.ChangeBalance(t.Context(), w.Call, step.code, &wire.BalanceChange{Amount: wire.Some[int64](100)})
@@ -89,7 +89,7 @@ func TestMoneyThatCannotBeSpent(t *testing.T) {
 	}
 	w.Redeem("ONCE", `,"order":{"amount":100}`)
 	got, err := w.Offers.ChangeBalance(t.Context(), w.Call, "ONCE", &wire.BalanceChange{Amount: wire.Some[int64](100)})
-	if w.OK(err); !strings.Contains(got.Notice, "it was redeemed once and may be once. It can be once it has a higher limit") {
+	if w.OK(err); !strings.Contains(got.Notice, "it was redeemed once and can be redeemed only once. It becomes available once its limit is raised") {
 		t.Errorf("%q", got.Notice)
 	}
 }
@@ -109,7 +109,7 @@ func TestBalancesSayWhatIsOnACard(t *testing.T) {
 		t.Error(err)
 	}
 	got, err := change(100)
-	if w.OK(err); !strings.Contains(got.Notice, "its campaign ended at 2001-01-01T00:00:00.000Z. It can be once the campaign has a later end") {
+	if w.OK(err); !strings.Contains(got.Notice, "its campaign ended at 2001-01-01T00:00:00.000Z. It becomes available once the campaign is extended") {
 		t.Errorf("%q", got.Notice)
 	}
 }

@@ -56,7 +56,7 @@ func (r *Redemption) addCode(i int, ref codeRef) error {
 		r.group = ref.Group
 	case r.group != ref.Group:
 		return core.Field(r.C, wire.KeyNotSupported, r.place(i),
-			"lives on another shard than the vouchers before it, and this version uses only what is on one shard together")
+			"is on a different shard than the preceding vouchers; stacking across shards is not supported")
 	}
 	return nil
 }
@@ -121,7 +121,7 @@ func (e *Offers) IsID(folded string) bool {
 }
 
 func TakenByID(c *core.Call) *wire.Error {
-	return core.Field(c, wire.KeyInvalidCode, "code", "is the id of a voucher or promotion, which nobody could name by it any more")
+	return core.Field(c, wire.KeyInvalidCode, "code", "is the ID of a voucher or promotion and cannot be used as a code")
 }
 
 // Place is the code behind a public id: its ordinal counts from 1 there.

@@ -25,9 +25,9 @@ func TestACopiedCodeBeginsWithNoUse(t *testing.T) {
 		}
 	}
 	id := wire.IDOf([]byte(said))
-	f("FAIR26", id, 0, "is a copy of FAIR25 and begins with no use")
-	f("MOVED", "v_8Jm3mQe5wyFhCgVKPxNGvQg2", 1, "used once from the start")
-	f("MADE", "", 1, "used once from the start")
+	f("FAIR26", id, 0, "is a copy of FAIR25 and starts unused")
+	f("MOVED", "v_8Jm3mQe5wyFhCgVKPxNGvQg2", 1, "starts as already used once")
+	f("MADE", "", 1, "starts as already used once")
 	w.OK(w.Offers.DeleteVoucher(t.Context(), w.Call, "FAIR25"))
-	f("RENAMED", id, 1, "used once from the start")
+	f("RENAMED", id, 1, "starts as already used once")
 }

@@ -142,7 +142,7 @@ func (e *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, c
 		}
 		return d, err
 	}
-	return nil, core.Fail(c, wire.KeyUnavailable, "The voucher kept changing under the request; try again")
+	return nil, core.Fail(c, wire.KeyUnavailable, "The voucher was modified concurrently; try again")
 }
 
 // DropTerms deletes a document that may be gone.
@@ -193,7 +193,7 @@ func oneRule(c *core.Call, rules []string) (string, error) {
 	case 1:
 		return rules[0], nil
 	}
-	return "", core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "has more than one rule; a rule can join many conditions")
+	return "", core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "has more than one rule; combine the conditions in a single rule")
 }
 
 // renderOwnTerms shows the validation rule of a code, and when it is open: by itself, or by its
@@ -213,7 +213,7 @@ func (e *Offers) renderOwnTerms(v catalog.View, out *wire.Voucher, code *shard.C
 	if terms.schedule != nil {
 		out.Schedule = wire.Schedule{}
 		if err := json.Unmarshal(terms.Schedule, &out.Schedule); err != nil {
-			panic("a schedule that was read is none: " + err.Error())
+			panic("invalid stored schedule: " + err.Error())
 		}
 	}
 	if terms.Rule != "" {

@@ -23,7 +23,7 @@ func GuessWarning(pattern *coupon.CodePattern, count int64) string {
 	if count == 0 || tries >= guessesYearly {
 		return ""
 	}
-	return fmt.Sprintf("The codes are short for their number: one in %d guesses finds one. Use more random characters", tries)
+	return fmt.Sprintf("The codes are easy to guess: one in %d guesses finds one. Use more random characters", tries)
 }
 
 // codesWarning is GuessWarning for the codes that a campaign has, or "" where its pattern is the default.
@@ -90,4 +90,4 @@ func (k *typos) of(v catalog.View, p *catalog.Project, text string) bool {
 	return false
 }
 
-const typingError = "This is a typing error: its check character does not fit"
+const typingError = "The code contains a typo: its check character does not match"

@@ -14,7 +14,7 @@ func inParts(currency coupon.Currency, amount int64) string {
 	if amount%coin == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Amounts are in minor units: %d are %s %s, and nobody can pay less than %s.", amount, currency.Decimal(amount), currency, currency.Decimal(coin))
+	return fmt.Sprintf("Amounts are in minor units: %d is %s %s, and the smallest payable amount is %s.", amount, currency.Decimal(amount), currency, currency.Decimal(coin))
 }
 
 func giftInParts(g *wire.Gift) string {

@@ -32,11 +32,11 @@ func (e *Offers) CreateProductCollection(ctx context.Context, c core.Call, req *
 	var err error
 	switch {
 	case content.Type == wire.CollectionAutoUpdate && len(req.Products) > 0:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "products", "belongs to collections of type STATIC; this one has a filter")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "products", "is only for collections of type STATIC; this one has a filter")
 	case content.Type == wire.CollectionAutoUpdate:
 		err = productFilter(&c, req.Filter)
 	case len(req.Filter) > 0:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "filter", "belongs to collections of type AUTO_UPDATE; this one lists its products")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "filter", "is only for collections of type AUTO_UPDATE; this one lists its products")
 	default:
 		list, err = e.goodsNamed(&c, req.Products)
 	}
@@ -117,11 +117,11 @@ func (e *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref s
 		name, body = cmp.Or(req.Name, old.Key), old.Body
 		switch same := func(a, b wire.CollectionItem) bool { return a.ID == b.ID }; {
 		case req.Type != "" && req.Type != now.Type:
-			err = core.Field(&c, wire.KeyNotSupported, "type", "cannot change: make another collection")
+			err = core.Field(&c, wire.KeyNotSupported, "type", "cannot be changed: create a new collection")
 		case len(req.Products) > 0 && !slices.EqualFunc(req.Products, now.Products, same):
-			err = core.Field(&c, wire.KeyNotSupported, "products", "cannot change: delete the collection, and make another of its name")
+			err = core.Field(&c, wire.KeyNotSupported, "products", "cannot be changed: delete the collection and recreate it with the same name")
 		case len(req.Filter) > 0 && now.Type != wire.CollectionAutoUpdate:
-			err = core.Field(&c, wire.KeyInvalidPayload, "filter", "belongs to collections of type AUTO_UPDATE; this one lists its products")
+			err = core.Field(&c, wire.KeyInvalidPayload, "filter", "is only for collections of type AUTO_UPDATE; this one lists its products")
 		case len(req.Filter) > 0:
 			body = json.RawMessage(textOf(&setContent{Type: now.Type, Filter: req.Filter}))
 			err = cmp.Or(productFilter(&c, req.Filter), core.CheckBytes(&c, wire.KeyInvalidPayload, "filter", len(body), catalog.RawBytesMax))
@@ -146,7 +146,7 @@ func (e *Offers) CollectionProducts(ctx context.Context, c core.Call, ref string
 	v := e.core.Catalog.View()
 	set, ok := e.sets.of(v, d)
 	if !ok {
-		return nil, core.Fail(&c, wire.KeyUnavailable, "A later version wrote this collection; this one cannot read its filter")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "The collection's filter was written by a newer version and cannot be read")
 	}
 	project, now := ProjectOf(&c, v), e.core.Clock.UnixMilli()
 	has := func(d *catalog.Document) bool {

@@ -72,8 +72,7 @@ func (r *Redemption) Command() ([]byte, error) {
 		r.buffers.command = shard.AppendReplace(shard.AppendHeader(r.buffers.command[:0], &h), all)
 	}
 	if n := len(r.buffers.command); n > CommandBytesMax {
-		return nil, core.Fail(r.C, wire.KeyPayloadTooLarge, fmt.Sprintf("The vouchers and what each does to every line of the order take %d KiB, "+
-			"at most %d are kept: use fewer vouchers or lines together", n>>10, CommandBytesMax>>10))
+		return nil, core.Fail(r.C, wire.KeyPayloadTooLarge, fmt.Sprintf("The vouchers and their per-item discounts take %d KiB; the limit is %d. Use fewer vouchers or items", n>>10, CommandBytesMax>>10))
 	}
 	return r.buffers.command, nil
 }

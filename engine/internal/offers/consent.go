@@ -82,7 +82,7 @@ func (e *Offers) UpdateConsents(ctx context.Context, c core.Call, customer strin
 	}
 	for _, id := range slices.Sorted(maps.Keys(said)) {
 		if !slices.ContainsFunc(known.Consents.Data, func(one wire.Consent) bool { return one.ID == id }) {
-			return core.Field(&c, wire.KeyInvalidPayload, id, "is no consent: consents are the booleans in the metadata schema of customers")
+			return core.Field(&c, wire.KeyInvalidPayload, id, "is not a consent: define it as a boolean in the customer metadata schema")
 		}
 	}
 	if len(said) == 0 {

@@ -41,7 +41,7 @@ func (e *Offers) OpenCursor(c *core.Call, kind cursorKind, text string) ([]byte,
 			return b[cursorHeadBytes:n], nil
 		}
 	}
-	return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not one that this list gave out")
+	return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor returned by this list")
 }
 
 func (e *Offers) cursorMAC(b []byte) uint64 {

@@ -85,7 +85,7 @@ func (ch *customerChange) nameAfter(req *wire.Customer) error {
 		ch.drawn, source = true, make([]byte, 16)
 		rand.Read(source) // never fails
 	default:
-		return core.Field(c, wire.KeyInvalidCustomer, "source_id", "says nothing about the customer")
+		return core.Field(c, wire.KeyInvalidCustomer, "source_id", "contains no customer data")
 	}
 	ch.name = CustomerName{source: e.core.Secret.Hash(p.ID, coupon.DomainCustomer, source)}
 	return nil
@@ -156,7 +156,7 @@ func (e *Offers) readCustomer(c *core.Call, id coupon.ID) (out *wire.CustomerAns
 func (e *Offers) changedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
 	out, uncounted, err := e.readCustomer(c, id)
 	if uncounted != nil { // the change was made: it is not refused for what is beside it
-		e.core.Log.Info("a changed customer is answered without a summary", "reason", uncounted)
+		e.core.Log.Info("returning an updated customer without a summary", "reason", uncounted)
 	}
 	if !core.IsKey(err, wire.KeyNotFound) {
 		return out, err
@@ -292,9 +292,9 @@ func (e *Offers) mayForget(c *core.Call) error {
 	}
 	switch room, err := e.node.Erasures.Room(); {
 	case err != nil:
-		return core.Fail(c, wire.KeyUnavailable, "The list of erasures cannot be written; the process has to be started again")
+		return core.Fail(c, wire.KeyUnavailable, "The erasure list cannot be written; restart the server")
 	case !room:
-		return core.Fail(c, wire.KeyCapacity, "The list of erasures is full")
+		return core.Fail(c, wire.KeyCapacity, "The erasure list is full")
 	}
 	return nil
 }
@@ -302,8 +302,8 @@ func (e *Offers) mayForget(c *core.Call) error {
 // listErasure puts what was forgotten on the list, before it is acknowledged.
 func (e *Offers) listErasure(c *core.Call) error {
 	if err := e.node.Erasures.CatchUp(e.core.Shards); err != nil {
-		e.core.Log.Error("a forgotten customer is not on the list of erasures yet", "error", err)
-		return core.Fail(c, wire.KeyOutcomeUnknown, "The customer is forgotten, and not on the list of erasures yet; ask again")
+		e.core.Log.Error("failed to add a customer to the erasure list", "error", err)
+		return core.Fail(c, wire.KeyOutcomeUnknown, "The customer was erased but is not on the erasure list yet; retry the request")
 	}
 	return nil
 }

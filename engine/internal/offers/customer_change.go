@@ -111,7 +111,7 @@ func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 			return id, core.Refused(ch.c, reply.Outcome, "")
 		}
 	}
-	return coupon.ID{}, core.Fail(ch.c, wire.KeyUnavailable, "The customer kept changing under the request; try again")
+	return coupon.ID{}, core.Fail(ch.c, wire.KeyUnavailable, "The customer was modified concurrently; try again")
 }
 
 // storedCustomer answers from the receipt of an earlier attempt, or with the

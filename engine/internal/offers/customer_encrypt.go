@@ -30,7 +30,7 @@ const formerKeysMark = 1 << 14
 // formerKeys are those of customers who were merged into one.
 type formerKeys [][shard.DataKeyBytes]byte
 
-var errProfile = errors.New("an encrypted profile does not open")
+var errProfile = errors.New("failed to decrypt a customer profile")
 
 func encryptProfile(key *[shard.DataKeyBytes]byte, c *wire.Customer, former formerKeys) ([]byte, error) {
 	gcm, err := newGCM(key)

@@ -19,10 +19,10 @@ func (e *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, re
 		return nil, err
 	}
 	if len(e.core.Shards) > 1 {
-		return nil, core.Fail(&c, wire.KeyNotSupported, "Customers are merged on one shard only")
+		return nil, core.Fail(&c, wire.KeyNotSupported, "Customers cannot be merged across shards")
 	}
 	if req.From == "" {
-		return nil, core.Field(&c, wire.KeyInvalidCustomer, "from", "must name the customer who is merged into this one")
+		return nil, core.Field(&c, wire.KeyInvalidCustomer, "from", "must identify the customer to merge into this one")
 	}
 	p := ProjectOf(&c, e.core.Catalog.View())
 	ch := customerChange{e: e, c: &c, name: e.CustomerName(p, ref), from: e.CustomerName(p, req.From), edit: func(*wire.Customer) {}}
@@ -79,7 +79,7 @@ func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.Custome
 	case other.ID == v.ID:
 		return nil // they are one already
 	case persons+len(state.Persons(other.ID)) > shard.PersonsMax:
-		return core.Field(ch.c, wire.KeyInvalidCustomer, "from", fmt.Sprintf("would be more than %d ids of one customer", shard.PersonsMax))
+		return core.Field(ch.c, wire.KeyInvalidCustomer, "from", fmt.Sprintf("would exceed the limit of %d IDs per customer", shard.PersonsMax))
 	}
 	q.Accounts = true
 	return ch.adopt(q, &other, now)

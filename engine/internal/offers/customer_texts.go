@@ -34,7 +34,7 @@ const (
 	textsBytesMax = coupon.KeptBytesMax + coupon.KeptBytesMax/2
 )
 
-var errTexts = errors.New("encrypted metadata do not open")
+var errTexts = errors.New("failed to decrypt metadata")
 
 func (e *Offers) encryptsTexts() bool { return e.core.CatLog.Status().ActiveVersion >= textsSince }
 
@@ -44,7 +44,7 @@ func (e *Offers) beginTexts(ctx context.Context) {
 		return
 	}
 	if err := e.core.VersionFor(ctx, textsSince); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		e.core.Log.Debug("texts in metadata are not encrypted yet", "error", err)
+		e.core.Log.Debug("metadata strings are not encrypted yet", "error", err)
 	}
 }
 
@@ -266,7 +266,7 @@ func (e *Offers) showTexts(rec *shard.Record) {
 	}
 	whole, err := t.decrypt(rec.Details, encrypted, &owner)
 	if err != nil {
-		e.core.Log.Error("metadata that do not open are shown without texts", "record", rec.Seq, "error", err)
+		e.core.Log.Error("failed to decrypt metadata; omitting its strings", "record", rec.Seq, "error", err)
 		return
 	}
 	rec.Details = whole

@@ -25,7 +25,7 @@ func (r *Redemption) checkKept() error {
 		n += len(r.buffers.order)
 	}
 	if n > coupon.KeptBytesMax {
-		return core.Field(r.C, wire.KeyInvalidPayload, "order", fmt.Sprintf("The order with its lines and all metadata takes %d KiB, at most %d are kept",
+		return core.Field(r.C, wire.KeyInvalidPayload, "order", fmt.Sprintf("The order, its items and all metadata take %d KiB; the limit is %d",
 			(n+1023)>>10, coupon.KeptBytesMax>>10))
 	}
 	return nil

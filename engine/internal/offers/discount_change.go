@@ -34,7 +34,7 @@ func (e *Offers) patchDiscount(c *core.Call, now, said *wire.Discount, field, ke
 	}
 	if said.Currency != "" && said.Currency != now.Currency {
 		if name := unsaidMoney(now, said); name != "" {
-			return nil, core.Field(c, key, field+"discount."+name, "is required beside another currency; null clears it")
+			return nil, core.Field(c, key, field+"discount."+name, "is required when the currency changes; null clears it")
 		}
 	}
 	kept, change := *now, *said

@@ -27,7 +27,7 @@ const (
 
 // compileDisplayNames checks the names for customers, and returns those by language as the catalog keeps them.
 func compileDisplayNames(c *core.Call, name string, names wire.Raw) (json.RawMessage, error) {
-	const byTags = "must have names by the tags of their languages, as de or pt-BR"
+	const byTags = "must map language tags, such as de or pt-BR, to names"
 	var byLanguage map[string]string
 	if len(names) > 0 && json.Unmarshal(names, &byLanguage) != nil {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "display_names", byTags)

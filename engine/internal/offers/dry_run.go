@@ -21,7 +21,7 @@ func (r *Redemption) simulated() bool { return r.dryRun || r.req.Dry || r.req.No
 // gives that answer: it is what would happen.
 func (e *Offers) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	if !req.Dry {
-		return core.Field(c, wire.KeyInvalidPayload, "now", "goes with dry: nothing can be redeemed at another time than this")
+		return core.Field(c, wire.KeyInvalidPayload, "now", "is only allowed with dry: real redemptions use the current time")
 	}
 	r := e.NewRedemption(c, req)
 	defer r.Release()

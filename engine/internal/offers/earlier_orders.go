@@ -18,10 +18,10 @@ func (e *Offers) SetEarlierOrders(ctx context.Context, c core.Call, ref string, 
 		return nil, err
 	}
 	if req.Count > earlierOrdersMax {
-		return nil, core.Field(&c, wire.KeyInvalidCustomer, "count", "is more than anybody orders")
+		return nil, core.Field(&c, wire.KeyInvalidCustomer, "count", "exceeds the maximum order count")
 	}
 	if coupon.CheckAmount(req.Amount) != nil || req.Count == 0 && req.Amount != 0 {
-		return nil, core.Field(&c, wire.KeyInvalidCustomer, "amount", "is no sum of so many orders")
+		return nil, core.Field(&c, wire.KeyInvalidCustomer, "amount", "is not a valid total for this number of orders")
 	}
 	own := new(cart).projectCurrency(ProjectOf(&c, e.core.Catalog.View()))
 	if err := inCurrency(&c, wire.KeyInvalidCustomer, "currency", req.Currency, own.Numeric()); err != nil {
@@ -40,7 +40,7 @@ func (e *Offers) SetEarlierOrders(ctx context.Context, c core.Call, ref string, 
 			return nil, err
 		}
 	}
-	return nil, core.Fail(&c, wire.KeyUnavailable, "The customer kept changing under the request; try again")
+	return nil, core.Fail(&c, wire.KeyUnavailable, "The customer was modified concurrently; try again")
 }
 
 // earlierOrdersMax is ten a day for a hundred years.

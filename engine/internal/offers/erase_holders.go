@@ -97,14 +97,14 @@ func (e *Offers) runHolders(ctx context.Context) {
 		for _, g := range e.core.Shards {
 			if err := e.freeCards(ctx, g, &done[g.Index]); err != nil && ctx.Err() == nil {
 				if _, due := e.core.Seldom.Due("holders", time.Now()); due {
-					e.core.Log.Warn("gift cards of an erased customer wait until somebody else can use them", "error", err)
+					e.core.Log.Warn("releasing an erased customer's gift cards is delayed", "error", err)
 				}
 			}
 		}
 		if now := e.core.Clock.UnixMilli(); now-noted >= holdersNotedEvery.Milliseconds() {
 			noted = now
 			if err := e.noteHolders(ctx, done); err != nil {
-				e.core.Log.Debug("how far erased customers were looked at is not noted", "error", err) // the next time notes it
+				e.core.Log.Debug("failed to store erasure progress", "error", err) // the next time notes it
 			}
 		}
 	}

@@ -232,7 +232,7 @@ func (e *Offers) KnownEntry(ctx context.Context, c core.Call, card, id, source, 
 			return amount, len(same) > 0, err
 		}
 	} else if wire.Unnamed(source) {
-		return amount, false, errors.New("it has no id by which it is known again: neither one of the ledger nor the shop's own")
+		return amount, false, errors.New("it has no ledger ID or source ID for deduplication")
 	}
 	for p := (Page{Limit: coupon.ListLimitMax}); !wire.Unnamed(source); {
 		l, err := e.Transactions(ctx, c, card, p)

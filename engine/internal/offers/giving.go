@@ -47,7 +47,7 @@ func mayGive(c *core.Call, was, now *giving) error {
 	if GivesFreely(c) || !now.exceeds(was) {
 		return nil
 	}
-	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" makes no cards with money or points")
+	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance")
 }
 
 // MayGiveBy is mayGive for a command of the catalog. All that are proposed for a caller come here.
@@ -74,7 +74,7 @@ func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 		}
 	case *catalog.DeleteCampaign: // the money and the points on its cards would be gone
 		if old := v.Campaign(b.Campaign); old != nil && IsOfCards(old) {
-			return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" deletes no cards with money or points")
+			return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot delete cards with a balance")
 		}
 	case *catalog.UnassignRule:
 		if old := v.Campaign(b.Campaign); old != nil {
@@ -136,7 +136,7 @@ func campaignGives(v catalog.View, m *catalog.Campaign) *giving {
 func textOf(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {
-		panic("what the catalog keeps has no JSON: " + err.Error())
+		panic("encode catalog entry: " + err.Error())
 	}
 	return string(text)
 }

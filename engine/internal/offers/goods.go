@@ -98,4 +98,4 @@ func (r *Redemption) leavesParcel(p *part) bool {
 
 const parcelCharged = "Some shipping is still charged. Set evaluation to 3 in the project and the discount to make every parcel free"
 
-const noShippingLine = "The order has no line for shipping, so nobody can tell how much of its amount that is. Send shipping as a line: else the code cannot be redeemed"
+const noShippingLine = "The order has no shipping item, so the shipping cost is unknown. Send shipping as an order item to redeem this code"

@@ -60,7 +60,7 @@ func CheckHistory(g *core.ShardGroup) error {
 		chain = shard.Chain(chain, b)
 	}
 	if end > 0 && chain != want {
-		return fmt.Errorf("history of shard %d: it is of another journal", g.Index)
+		return fmt.Errorf("history of shard %d: it belongs to another journal", g.Index)
 	}
 	return nil
 }
@@ -178,7 +178,7 @@ func ReplayChunk(g *core.ShardGroup, r *shard.Reply) error {
 // it must be.
 func HistoryError(c *core.Call, err error) *wire.Error {
 	if err == nil {
-		return core.Fail(c, wire.KeyInternalError, "a record of the journal is not there")
+		return core.Fail(c, wire.KeyInternalError, "a journal record is missing")
 	}
 	return core.Fail(c, wire.KeyInternalError, err.Error())
 }

@@ -33,7 +33,7 @@ func TestHoldersAreKnownOnOtherServers(t *testing.T) {
 			t.Errorf("PUT: %s, want %s", got, made.HolderID)
 		}
 		_, err = other.update(code+"-X", `{"holder_id":"`+read.HolderID+`"}`)
-		if err == nil || !strings.Contains(err.Error(), "name the holder by source_id, email or phone") {
+		if err == nil || !strings.Contains(err.Error(), "identify the owner by source_id, email or phone") {
 			t.Errorf("without a name: %v", err)
 		}
 		// Who takes the holder away in a copy means it.

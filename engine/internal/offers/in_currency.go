@@ -12,8 +12,8 @@ func inCurrency(c *core.Call, key, field, said string, own uint16) error {
 	case said == "" || said == is:
 		return nil
 	case is == "":
-		return core.Field(c, key, field, "is "+said+", and the card has points")
+		return core.Field(c, key, field, "is "+said+", but the card has points")
 	default:
-		return core.Field(c, key, field, "is "+said+", and the amount is in "+is+" here")
+		return core.Field(c, key, field, "is "+said+", but the amount is in "+is)
 	}
 }

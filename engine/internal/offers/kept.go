@@ -118,7 +118,7 @@ func (e *Offers) CampaignOfFile(ctx context.Context, c *core.Call, ref, role str
 // MayKeep refuses a campaign of which no code can be kept.
 func MayKeep(c *core.Call, m *catalog.Campaign) error {
 	if IsShared(m) {
-		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "is for codes that one customer gets alone, and this one is for everybody")
+		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "is only for codes assigned to a single customer, but this code is public")
 	}
 	return nil
 }
@@ -136,7 +136,7 @@ func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, pu
 			return files, nil
 		}
 		if len(files) >= keptFilesMax {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "keep_codes", fmt.Sprintf("is for %d files of a campaign at most", keptFilesMax))
+			return nil, core.Field(c, wire.KeyInvalidPayload, "keep_codes", fmt.Sprintf("is limited to %d exports per campaign", keptFilesMax))
 		}
 		issued = e.FreeSpans(v, m)
 		codes := e.CountForFile(v, m, issued, singleUse)
@@ -151,7 +151,7 @@ func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, pu
 
 // NoneFree refuses a file that would be empty.
 func NoneFree(c *core.Call) error {
-	return core.Fail(c, wire.KeyNoVoucherSuitableForPublishing, "No code of the campaign is free")
+	return core.Fail(c, wire.KeyNoVoucherSuitableForPublishing, "The campaign has no unassigned codes")
 }
 
 // KeptFor says when the codes of a file were issued, and whether it has only those that work once.
@@ -209,7 +209,7 @@ func (e *Offers) editKept(ctx context.Context, c *core.Call, m *catalog.Campaign
 			return err
 		}
 	}
-	return core.Fail(c, wire.KeyUnavailable, "The files of the campaign kept changing under the request; try again")
+	return core.Fail(c, wire.KeyUnavailable, "The campaign's exports were modified concurrently; try again")
 }
 
 // KeptCodes says how many codes of a campaign are free, what these can cost, and for which files others are kept.

@@ -146,7 +146,7 @@ func (e *Offers) checkPriced(c *core.Call, p *catalog.Project, items []wire.Orde
 		g := e.goodsOfLine(e.core.Catalog.View(), p.Ordinal, &items[i])
 		if price, ok := g.price(p, currency); price != 0 && !ok {
 			return core.Field(c, wire.KeyMissingAmount, "items["+strconv.Itoa(i)+"].price",
-				"is missing, and the product has none in "+currency+". Send it, or the amount of the order")
+				"is missing, and the product has no price in "+currency+". Send the price or the order amount")
 		}
 	}
 	return nil
@@ -379,7 +379,7 @@ func (e *Offers) summaryOf(p *catalog.Project, id coupon.ID) (wire.Raw, bool) {
 	var out wire.CustomerAnswer
 	if id != (coupon.ID{}) {
 		if err := e.customerCounts(&core.Call{Caller: core.Caller{Project: p.Ordinal}}, id, &out); err != nil {
-			e.core.Log.Warn("a segment asks for what a customer did, and that is not counted yet", "error", err)
+			e.core.Log.Warn("customer activity needed by a segment is not computed yet", "error", err)
 			return nil, false
 		}
 	}

@@ -47,7 +47,7 @@ func (r *Redemption) appendLeftOut(details []byte) []byte {
 	}
 	text, err := json.Marshal(list)
 	if err != nil {
-		panic("a list of texts has no JSON: " + err.Error())
+		panic("encode string list: " + err.Error())
 	}
 	return shard.AppendLong(details, shard.TagLeftOut, text)
 }

@@ -52,7 +52,7 @@ func (e *Offers) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery) (
 	}
 	if q.Cursor != "" {
 		if _, err := fmt.Sscanf(q.Cursor, "%d-%d", &at.Shard, &at.Below); err != nil || at.Shard < 0 || at.Shard >= len(e.core.Shards) || at.Below < 0 {
-			return nil, core.Field(&c, wire.KeyInvalidQueryParams, "cursor", "is no cursor of this list")
+			return nil, core.Field(&c, wire.KeyInvalidQueryParams, "cursor", "is not a valid cursor for this list")
 		}
 	}
 	out := &wire.OwedCards{Object: "list", DataRef: wire.ListData, Data: []wire.OwedCard{}}

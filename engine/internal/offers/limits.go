@@ -176,14 +176,14 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 	switch {
 	case c == r.full:
 		e.LimitScope = wire.ScopeSessionsPerCustomer
-		e.Details = "The customer has " + strconv.FormatInt(c.Actual, 10) + " sessions open"
+		e.Details = "The customer has " + strconv.FormatInt(c.Actual, 10) + " open reservations"
 	case c.Outcome == coupon.OrderRules && p.Look.View.IsGift && r.takesNoCard():
 		e.Details = noCardForCards
 	case c.Outcome == coupon.RedemptionRules && p.elsewhere:
 		e.Field, e.Details = "branch", r.whereItHolds(p.campaign)
 	case c.Outcome == coupon.RedemptionRules && p.lacks != "":
 		e.Field, e.LimitScope = "identifiers."+p.lacks, wire.ScopePerIdentifier
-		e.Details = fmt.Sprintf("The campaign has a limit for each %s, and the request does not name one", p.lacks)
+		e.Details = fmt.Sprintf("The campaign has a limit per %s, but the request does not specify one", p.lacks)
 	case c.Outcome == coupon.QuantityExceeded && r.exceedsReferrals(p):
 		e.LimitScope, e.Details = "", secondReferral
 	case p.take > 0:
@@ -194,7 +194,7 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 		}
 		switch {
 		case c.Outcome == coupon.MissingCustomer:
-			e.Details = "The campaign has a limit for each customer, and the request does not name one"
+			e.Details = "The campaign has a per-customer limit. Send customer with an id, source_id, email or phone"
 		case c.Wanted != 0:
 			e.Details = strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + takenWords(l)
 		}
@@ -205,8 +205,8 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 
 // takenWords says of which limit so much is taken: a campaign has up to eight.
 func takenWords(l *limit) (text string) {
-	if text = " are taken"; l.Measure == wire.MeasureRedemptions {
-		text = " uses are taken"
+	if text = " used"; l.Measure == wire.MeasureRedemptions {
+		text = " redemptions used"
 	}
 	switch l.Scope {
 	case wire.ScopePerCampaign:
@@ -214,7 +214,7 @@ func takenWords(l *limit) (text string) {
 	case wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign:
 		text += " by this customer"
 	case wire.ScopePerBranch:
-		text += " by this branch"
+		text += " by this store"
 	case wire.ScopePerIdentifier:
 		text += " for this " + l.Identifier
 	}

@@ -59,13 +59,13 @@ func (e *Offers) CampaignLive(ctx context.Context, c core.Call, ref string) (*wi
 	}
 	l := e.watch(campaign)
 	if l == nil {
-		return nil, core.Fail(&c, wire.KeyUnavailable, "This node shows too many campaigns live already")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "Too many live campaign views are open on this node")
 	}
 	select {
 	case <-l.ready:
 		return l.shown.Load(), nil
 	case <-e.core.Running.Done():
-		return nil, core.Fail(&c, wire.KeyUnavailable, "This node stops")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "This node is shutting down")
 	case <-ctx.Done():
 		return nil, core.AsWire(&c, ctx.Err())
 	}

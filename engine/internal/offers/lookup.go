@@ -255,7 +255,7 @@ func (r *Redemption) raiseOwed(ctx context.Context) (raised bool, err error) {
 		for _, about := range [...]catalog.Fence{{Scope: catalog.ProjectFence, Ordinal: r.project.Ordinal}, {Scope: catalog.CampaignFence, Ordinal: v.Campaign}} {
 			if f, ok := r.View.FenceOwed(about.Scope, about.Ordinal); ok && f.Index > v.Fence {
 				if err := r.E.core.RaiseShards(ctx, r.C, f); err != nil {
-					return false, core.Fail(r.C, wire.KeyUnavailable, "A change is on its way, and a shard has not confirmed it yet")
+					return false, core.Fail(r.C, wire.KeyUnavailable, "A shard has not confirmed a pending change yet")
 				}
 				raised = true
 			}

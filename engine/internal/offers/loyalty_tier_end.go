@@ -39,15 +39,15 @@ func checkTiersExpiration(w *wire.TiersExpiration) (field, why string) {
 	case w.QualificationType == "":
 		return ".qualification_type", "is required"
 	case byPeriod != (w.QualificationPeriod != ""):
-		return ".qualification_period", "belongs to " + wire.TierByPeriod + ", which requires it"
+		return ".qualification_period", "is required with " + wire.TierByPeriod + ", and not allowed otherwise"
 	case byPeriod && !endsByPeriod:
 		return ".expiration_date.type", "must be END_OF_PERIOD or END_OF_NEXT_PERIOD with " + wire.TierByPeriod
 	case !byPeriod && endsByPeriod:
 		return ".expiration_date.type", "must be BALANCE_DROP or CUSTOM with " + wire.TierByBalance
 	case end.Type == wire.TierEndsAfterDrop && end.Extend == "":
-		return ".expiration_date.extend", "is required with CUSTOM: for how long the tier is kept"
+		return ".expiration_date.extend", "is required with CUSTOM: how long the tier is kept"
 	case !byPeriod && end.Type != wire.TierEndsAfterDrop && (end.Extend != "" || end.Rounding != nil):
-		return ".expiration_date.type", "must be CUSTOM where the tier is kept after the balance has dropped"
+		return ".expiration_date.type", "must be CUSTOM if the tier is kept after the balance drops"
 	}
 	if r := end.Rounding; r != nil && monthsOfPeriod[r.Type] == 0 && (r.Type == "" || r.Value.Or(12) > 11) {
 		return ".expiration_date.rounding", "needs a type, and with CUSTOM a value from 0 for January to 11"

@@ -31,17 +31,17 @@ func newMetrics(reg prometheus.Registerer) *metrics {
 	}
 	outcomes := prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "scrip_engine_redemptions_total",
-		Help: "Redemption requests by outcome: succeeded, replayed, or the key of the refusal or error.",
+		Help: "Redemption requests by outcome: succeeded, replayed, or the error key.",
 	}, []string{"outcome"})
 	m := &metrics{
 		ByKey: map[string]prometheus.Counter{},
 		rollbacks: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "scrip_engine_rollbacks_total", Help: "Rollbacks answered with success, replays included."}),
+			Name: "scrip_engine_rollbacks_total", Help: "Rollbacks that succeeded, including replays."}),
 		returns: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "scrip_engine_returns_total", Help: "Returns of goods answered with success, replays included."}),
+			Name: "scrip_engine_returns_total", Help: "Returns that succeeded, including replays."}),
 	}
 	m.RulesUnanswered = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_rules_unanswered_total",
-		Help: "Validation rules that were left unanswered, and refused for that: the order does not say enough, or a later version wrote the rule."})
+		Help: "Validation rules that declined a code because they could not be evaluated: order data is missing, or a newer version wrote the rule."})
 	m.SoldBeyondLimit = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_sold_beyond_limit_total",
 		Help: "Uses of a code or gift card that a shop reported but that could not be redeemed in full. Retries are not counted."})
 	m.succeeded, m.replayed = outcomes.WithLabelValues("succeeded"), outcomes.WithLabelValues("replayed")
@@ -50,8 +50,8 @@ func newMetrics(reg prometheus.Registerer) *metrics {
 	}
 	stages := prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name: "scrip_engine_stage_seconds",
-		Help: "Seconds of one redemption in a stage: evaluate (look up, evaluate, read index), commit (queue, log and apply, " +
-			"which scrip_raftstore_*_seconds tell apart), reply (render from the record).",
+		Help: "Seconds per redemption stage: evaluate (lookup, evaluation, read index), " +
+			"commit (queue, log and apply; see scrip_raftstore_*_seconds), reply (rendering).",
 		Buckets: stageBuckets,
 	}, []string{"stage"})
 	m.evaluate, m.commit, m.reply = stages.WithLabelValues("evaluate"), stages.WithLabelValues("commit"), stages.WithLabelValues("reply")

@@ -18,7 +18,7 @@ func (e *Offers) Note(ctx context.Context, c *core.Call, event, object string, c
 	own.Key = ""
 	body := &catalog.Note{Project: c.Caller.Project, Event: event, Object: object, Changes: changes}
 	if _, err := e.core.ChangeCatalog(context.WithoutCancel(ctx), &own, core.OpNote, body, body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		e.core.Log.Error("a change is missing in the audit log", "event", event, "object", object, "error", err)
+		e.core.Log.Error("failed to record a change in the audit log", "event", event, "object", object, "error", err)
 	}
 }
 

@@ -78,7 +78,7 @@ var alone = Above{
 	},
 	DropMailsTo: func(uint32, coupon.ID) {},
 	Generation: func(c *core.Call, _ *catalog.Project, _ *catalog.Campaign, _ int64, _ *wire.GenerateRequest) (*catalog.NewJob, error) {
-		return nil, core.Fail(c, wire.KeyNotSupported, "Nothing here makes many codes")
+		return nil, core.Fail(c, wire.KeyNotSupported, "Bulk code generation is not available")
 	},
 	WakeJobs:     func() {},
 	SellsCards:   func(context.Context, uint32) error { return nil },

@@ -67,7 +67,7 @@ func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) 
 			return e.sayIgnored(c, ch.Req, o), err
 		}
 	}
-	return nil, core.Fail(c, wire.KeyUnavailable, "The order kept changing under the request; try again")
+	return nil, core.Fail(c, wire.KeyUnavailable, "The order was modified concurrently; try again")
 }
 
 // changedOrder reads the order, makes the change of it, and proposes it once.
@@ -186,7 +186,7 @@ func (o *ShopOrder) costsAnother(sale *shard.Record) (notice string, err error) 
 	}
 	err = o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
 		if stands && red.Order != 0 && red.Order != sale.Order && !fits[requestOf(red)] {
-			notice = "What was redeemed on this order was computed for another amount, and stays so. POST /v1/orders/{id}/changes changes the order together with its codes."
+			notice = "The order's redemptions were calculated for a different amount and have not changed. Use POST /v1/orders/{id}/changes to recalculate them."
 		}
 		return nil
 	})

@@ -142,8 +142,8 @@ func lacksPrice(items []wire.OrderItem) bool {
 	})
 }
 
-const costsLess = "The order costs less than when something was redeemed on it. Change it first, with POST /v1/orders/{id}/changes, " +
-	"which computes its codes anew. Or send all that it costs, or exactly what is left to pay"
+const costsLess = "The order total has dropped since an earlier redemption. First recalculate its " +
+	"codes with POST /v1/orders/{id}/changes, or send either the full total or the exact balance due"
 
 // followBought finds out which order the request means.
 func (r *Redemption) followBought(o *ShopOrder, b *boughtOrder) {

@@ -80,7 +80,7 @@ func (b *giveBacks) stuck(now time.Time) bool {
 func (e *Offers) giveBack(ctx context.Context, o cancelledOrder) {
 	e.GiveBacks.begin(o)
 	if err := e.rollBackOrder(ctx, o); err != nil {
-		e.core.Log.Warn("a cancelled order has not given back everything yet", "shard", o.shard, "record", o.seq, "error", err)
+		e.core.Log.Warn("rollback of a canceled order is incomplete", "shard", o.shard, "record", o.seq, "error", err)
 		return
 	}
 	e.GiveBacks.end(o)
@@ -162,8 +162,8 @@ func (e *Offers) rollBackOrder(ctx context.Context, at cancelledOrder) error {
 func (o *ShopOrder) staysCharged() (notice string, err error) {
 	err = o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
 		if stands && red.Gift != 0 {
-			notice = "What a card paid for this order stays taken from it. To give it back, roll the redemption back: POST /v1/redemptions/{id}/rollback. " +
-				"If the project sets cancel_rolls_back, orders that are cancelled do so by themselves."
+			notice = "Card payments for this order were not refunded. To refund one, use POST /v1/redemptions/{id}/rollback. " +
+				"Set cancel_rolls_back in the project to do this automatically."
 		}
 		return nil
 	})
@@ -192,7 +192,7 @@ func (e *Offers) rollBackFor(ctx context.Context, c *core.Call, r *RedeemedOn) e
 	case reply.Outcome.Internal() || reply.Outcome == coupon.CapacityExceeded:
 		return &core.Refusal{Outcome: reply.Outcome}
 	case reply.Outcome != coupon.AlreadyRolledBack: // it will never be given back: the project's window is over
-		e.core.Log.Warn("a redemption of a cancelled order stays", "redemption", e.RedemptionID(r.Rec.ID), "reason", reply.Outcome.String())
+		e.core.Log.Warn("failed to roll back a redemption of a canceled order", "redemption", e.RedemptionID(r.Rec.ID), "reason", reply.Outcome.String())
 	}
 	return nil
 }

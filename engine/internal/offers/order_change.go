@@ -80,7 +80,7 @@ func (e *Offers) ChangeOrder(ctx context.Context, c core.Call, ref string, req *
 			return err
 		}
 	}
-	return core.Fail(&c, wire.KeyUnavailable, "The order kept changing under the request; try again")
+	return core.Fail(&c, wire.KeyUnavailable, "The order was modified concurrently; try again")
 }
 
 // beginReplacement reads the order as it is, and finds out under which key it changes.
@@ -248,7 +248,7 @@ func (x *replacement) happenedSince(on *RedeemedOn) (bool, error) {
 // mayChange refuses an order that is over, and one whose redemptions cannot be given back any more.
 func (x *replacement) mayChange(e *Offers, c *core.Call) error {
 	if x.order.Sale != nil && x.order.Sale.IsCancelled() {
-		return core.Refused(c, coupon.OrderRules, "The order was cancelled. If it is paid after all, change its status first")
+		return core.Refused(c, coupon.OrderRules, "The order was cancelled. If it has since been paid, update its status first")
 	}
 	if len(x.was) == 0 {
 		return core.Refused(c, coupon.OrderRules, nothingStands)
@@ -262,7 +262,7 @@ func (x *replacement) mayChange(e *Offers, c *core.Call) error {
 		x.until = min(x.until, until)
 	}
 	if now := max(e.core.Clock.UnixMilli(), x.g.State.Now()); now >= x.until {
-		return core.Refused(c, coupon.InvalidRollback, "It comes too late for the project's rollback_window_seconds")
+		return core.Refused(c, coupon.InvalidRollback, "The project's rollback window (rollback_window_seconds) has passed")
 	}
 	return nil
 }
@@ -275,7 +275,7 @@ func (x *replacement) redemption(ctx context.Context, e *Offers, c *core.Call) (
 	}
 	for i := range req.Redeemables {
 		if req.Redeemables[i].Reward != (wire.RewardUse{}) {
-			return nil, core.Field(c, wire.KeyNotSupported, fmt.Sprintf("redeemables[%d].reward", i), "Points are spent by a redemption of their own, which a change of the order leaves alone")
+			return nil, core.Field(c, wire.KeyNotSupported, fmt.Sprintf("redeemables[%d].reward", i), "Points are spent in a separate redemption, which an order change does not affect")
 		}
 	}
 	r := e.NewRedemption(c, req)
@@ -285,7 +285,7 @@ func (x *replacement) redemption(ctx context.Context, e *Offers, c *core.Call) (
 		err = r.findCodes()
 	}
 	if err == nil && r.group != nil && r.group != x.g {
-		err = core.Field(c, wire.KeyNotSupported, "redeemables", "lives on another shard than what the order has redeemed, and this version uses only what is on one shard together")
+		err = core.Field(c, wire.KeyNotSupported, "redeemables", "is on a different shard than the order's redemptions; stacking across shards is not supported")
 	}
 	if r.group = x.g; err == nil {
 		err = r.findCustomer()

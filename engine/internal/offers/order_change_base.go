@@ -73,7 +73,7 @@ func (x *replacement) readUsed(e *Offers, c *core.Call) error {
 				continue
 			}
 			if x.g != on.G {
-				return core.Fail(c, wire.KeyNotSupported, "The order has redeemed on several shards, which this version cannot change together")
+				return core.Fail(c, wire.KeyNotSupported, "The order has redemptions on several shards, which cannot be changed together")
 			}
 			one.ofOrder, one.past = one.rec.CountsOrder(), one.rec.IsPast()
 			one.left = sold.left[k]
@@ -91,7 +91,7 @@ func (x *replacement) readUsed(e *Offers, c *core.Call) error {
 	return nil
 }
 
-const nothingStands = "Nothing that was redeemed on the order stands: redeem on it with POST /v1/redemptions, or write its new lines down with PUT /v1/orders/{id}"
+const nothingStands = "The order has no active redemptions: redeem a code with POST /v1/redemptions, or update its items with PUT /v1/orders/{id}"
 
 // customer is whose order it is; nobody if she was erased.
 func (x *replacement) customer(e *Offers) (who coupon.ID) {
@@ -322,7 +322,7 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 	o := x.now
 	switch {
 	case said.SourceID != "" && said.SourceID != o.SourceID:
-		return core.Field(c, wire.KeyInvalidOrder, "order.source_id", "The order has another number or none, and keeps it")
+		return core.Field(c, wire.KeyInvalidOrder, "order.source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
 	case said.Currency != "" && said.Currency != o.Currency && (o.Currency != "" || said.Currency != x.p.Currency):
 		return core.Refused(c, coupon.CurrencyMismatch, "The order is in "+o.Currency)
 	}
@@ -370,7 +370,7 @@ func (x *replacement) composeSale(e *Offers, c *core.Call) error {
 	}
 	x.writes, x.sale.Details = ch, x.order.keepPast(shard.AppendChanged(x.sale.Details))
 	if x.slot = e.SlotOfOrder(x.p, ch, x.order); e.core.ShardOf(x.slot) != x.g {
-		return core.Fail(c, wire.KeyNotSupported, "The order is on another shard than what it has redeemed, and this version changes only what is on one shard together")
+		return core.Fail(c, wire.KeyNotSupported, "The order and its redemptions are on different shards and cannot be changed together")
 	}
 	return x.readSpent(e, c)
 }

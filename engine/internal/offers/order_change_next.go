@@ -72,7 +72,7 @@ func IsChange(rec *shard.Record) bool {
 func (x *replacement) expected(c *core.Call, r *Redemption) error {
 	want, ok := x.req.DifferenceDue.Get()
 	if got := x.due(r).difference; ok && got != want {
-		return core.Field(c, wire.KeyOutdatedCopy, "difference_due", fmt.Sprintf("is %d by now: nothing was changed", got))
+		return core.Field(c, wire.KeyOutdatedCopy, "difference_due", fmt.Sprintf("is now %d: nothing was changed", got))
 	}
 	return nil
 }

@@ -39,7 +39,7 @@ func (x *replacement) toldOfThePast(e *Offers, c *core.Call) (told *storedOrder,
 	case begun.Kind == shard.KindSale && begun.Order != sale.Order: // the shop has said another amount since
 		return nil, 0, nil
 	case told.Order.Amount == 0:
-		return nil, 0, core.Refused(c, coupon.OrderRules, "The history does not say what was paid for the order. Write that down as its amount with PUT /v1/orders/{id}, then change it")
+		return nil, 0, core.Refused(c, coupon.OrderRules, "The imported order has no paid amount. Set its amount with PUT /v1/orders/{id}, then change it")
 	}
 	return told, sale.Order - told.Order.Amount, nil
 }

@@ -42,14 +42,14 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 	}
 	if who := ch.customer.ID; who != (coupon.ID{}) {
 		if customer != (coupon.ID{}) && e.LeadingID(customer) != e.LeadingID(who) {
-			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order is another customer's, "+e.CustomerID(e.LeadingID(customer)))
+			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order belongs to another customer, "+e.CustomerID(e.LeadingID(customer)))
 		}
 		customer = who
 	}
 	currency := new(cart).projectCurrency(p)
 	if now.Currency != "" {
 		if currency, err = coupon.ParseCurrency(now.Currency); err != nil {
-			return nil, core.Field(c, wire.KeyInvalidOrder, "currency", "is no currency of ISO 4217")
+			return nil, core.Field(c, wire.KeyInvalidOrder, "currency", "is not an ISO 4217 currency code")
 		}
 	}
 	sale := &shard.Sale{Project: p.Ordinal, Order: was.ID, Customer: customer, Currency: currency.Numeric(),
@@ -124,7 +124,7 @@ func (o *ShopOrder) saidRedeeming() (*wire.Order, coupon.ID, error) {
 // editOrder writes what a request says over what an order was.
 func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut, isSold bool) error {
 	if req.SourceID != "" && now.SourceID != req.SourceID {
-		return core.Field(c, wire.KeyInvalidOrder, "source_id", "The order has another number or none, and keeps it")
+		return core.Field(c, wire.KeyInvalidOrder, "source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
 	}
 	if req.Status != "" {
 		now.Status = req.Status
@@ -149,7 +149,7 @@ func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, re
 	now.Amount.Set = true
 	now.Metadata = now.Metadata.Patch(req.Metadata)
 	if coupon.CheckAmount(now.Amount.Value) != nil {
-		return core.Field(c, wire.KeyInvalidOrder, "amount", "is larger than any order")
+		return core.Field(c, wire.KeyInvalidOrder, "amount", "exceeds the maximum order amount")
 	}
 	return nil
 }

@@ -227,5 +227,5 @@ func (o *ShopOrder) keepsCurrency(c *core.Call, was, now string) error {
 }
 
 func keepsCurrency(currency string) string {
-	return "The order is in " + currency + ", and keeps that as long as something is redeemed on it"
+	return "The order is in " + currency + ", and its currency cannot change while it has redemptions"
 }

@@ -57,7 +57,7 @@ func onCurrentRedemption[T any](ctx context.Context, c *core.Call, g *core.Shard
 			return nil, core.Replication(c, err)
 		}
 	}
-	return nil, core.Fail(c, wire.KeyUnavailable, "The order kept changing under the request; try again")
+	return nil, core.Fail(c, wire.KeyUnavailable, "The order was modified concurrently; try again")
 }
 
 // proposeReversal proposes a rollback or return whose reads are current as of the journal position

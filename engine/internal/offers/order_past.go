@@ -20,9 +20,9 @@ func (e *Offers) markPast(ctx context.Context, c *core.Call, ch *OrderChange, wa
 	said := ch.Req.Past.Or(is)
 	switch {
 	case said != is && was.ID != (coupon.ID{}) && is:
-		return core.Field(c, wire.KeyInvalidOrder, "past", "The order is from before you moved here, and earns nothing. Write a new one with another source_id")
+		return core.Field(c, wire.KeyInvalidOrder, "past", "The order was imported as history and earns no points. Create a new order with a different source_id")
 	case said != is && was.ID != (coupon.ID{}):
-		return core.Field(c, wire.KeyInvalidOrder, "past", "The order is known here already, and may have earned points. Only a new one can be marked as past")
+		return core.Field(c, wire.KeyInvalidOrder, "past", "The order already exists and may have earned points. Only a new order can be marked as past")
 	case !said:
 		return nil
 	}
@@ -35,7 +35,7 @@ func (e *Offers) markPast(ctx context.Context, c *core.Call, ch *OrderChange, wa
 	if is {
 		placed, _ = was.pastSince() // it keeps that, as every order does
 	} else if placed > e.core.Clock.UnixMilli() {
-		return core.Field(c, wire.KeyInvalidOrder, "created_at", "is in the future, and the order is from before you moved here")
+		return core.Field(c, wire.KeyInvalidOrder, "created_at", "must not be in the future for a past order")
 	}
 	sale.Details = shard.AppendPast(sale.Details, placed)
 	return nil

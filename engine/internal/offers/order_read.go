@@ -72,7 +72,7 @@ func (e *Offers) hasOrder(c *core.Call, number string) bool {
 	}
 	found, err := e.Views.Order(c.Caller.Project, []byte(number))
 	if err != nil {
-		e.core.WarnSeldom("has_order", "orders cannot be read, so a list does not lead to them", "error", err)
+		e.core.WarnSeldom("has_order", "failed to read orders; omitting them from a list", "error", err)
 		return false
 	}
 	return found.Sale != (views.Ref{}) || len(found.Redemptions) > 0

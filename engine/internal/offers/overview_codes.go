@@ -92,7 +92,7 @@ func (e *Offers) sumOfCodes(m *catalog.Campaign, n *views.Counts) codeSum {
 		sum, err := e.countUses(ctx, m, anew)
 		if err != nil {
 			if sum = (codeSum{}); ctx.Err() == nil {
-				e.core.Log.Warn("the codes of a campaign were not counted", "campaign", m.ID, "error", err)
+				e.core.Log.Warn("failed to count a campaign's codes", "campaign", m.ID, "error", err)
 			}
 		}
 		sum.next = e.core.Clock.UnixMilli() + codes/countsPerMilli

@@ -29,11 +29,11 @@ func TestAReservedLimitIsNotToldAsAReservedCode(t *testing.T) {
 			t.Errorf("%q for the cause %q", said, list.Data[0].Cause)
 		}
 	}
-	const reserved = "What is left of this offer is reserved at the moment. Please try again in a few minutes."
+	const reserved = "This offer is currently reserved by other shoppers. Please try again in a few minutes."
 	f(`{"scope":"per_campaign","discount_amount":150}`, wire.ScopePerCampaign, reserved)
 	f(`{"scope":"per_campaign","redemptions":1}`, wire.ScopePerCampaign, reserved)
 	f(`{"scope":"per_customer_per_campaign","redemptions":1}`, wire.ScopePerCustomerPerCampaign,
-		"Another checkout of yours is still open. Please try again when it has ended.")
+		"You have another checkout in progress. Please complete it or try again later.")
 	f(`{"scope":"per_code","redemptions":1}`, wire.ScopePerCode, "This code is being used in another checkout. Please try again in a few minutes.")
 }
 

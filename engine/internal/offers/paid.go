@@ -150,7 +150,7 @@ func (r *Redemption) orderNumber() []byte {
 }
 
 // errViewsBehind: the views do not know all redemptions on an order yet, and did not within paidWaitMax.
-var errViewsBehind = errors.New("the lists that say what was redeemed on the order are being built")
+var errViewsBehind = errors.New("the order's redemption index is being built")
 
 // redeemedOnNumber finds what was redeemed on an order of the shop; nil where there can be nothing.
 func (e *Offers) redeemedOnNumber(ctx context.Context, c *core.Call, p *catalog.Project, number []byte) (*ShopOrder, error) {
@@ -210,7 +210,7 @@ func (r *Redemption) paidUnseen() error {
 			return HistoryError(r.C, err)
 		}
 		if found {
-			return core.Fail(r.C, wire.KeyUnavailable, "The card has paid for this order before, and the lists that say how much are being built")
+			return core.Fail(r.C, wire.KeyUnavailable, "The card has already paid for this order, and the index needed to find the amount is being built")
 		}
 	}
 	return nil

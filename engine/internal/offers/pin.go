@@ -115,9 +115,9 @@ func (e *Offers) guess(code *codeRef, pin string) uint64 {
 func (r *Redemption) pinDetails(p *part, refusal coupon.Outcome) string {
 	switch v := &p.Look.View; {
 	case refusal == coupon.PINRequired:
-		return "Give it as pin, beside the code"
+		return "Send it as pin with the code"
 	case r.E.pinWaits(v):
-		return "The card takes no PIN until " + coupon.FormatInstant(v.PINWait)
+		return "The card is locked until " + coupon.FormatInstant(v.PINWait)
 	}
 	return ""
 }

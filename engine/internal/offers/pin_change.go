@@ -16,14 +16,14 @@ func (e *Offers) compilePIN(c *core.Call, w *wire.VoucherCreate) (coupon.PIN, er
 		return e.givenPIN(c, w.PIN, w.DrawPIN)
 	case w.HasPIN && !w.DrawPIN:
 		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "pin",
-			"is missing, and has_pin says that the card has one. No answer and no export has it: add it, or leave has_pin out to make the card without")
+			"is missing, but has_pin is set. PINs are not exported: add the PIN, or omit has_pin to create the card without one")
 	}
 	return coupon.PIN{}, nil
 }
 
 func (e *Offers) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN, error) {
 	if draws {
-		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "draw_pin", "cannot stand beside pin: give a PIN, or have one drawn")
+		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "draw_pin", "cannot be combined with pin: either provide a PIN or generate one")
 	}
 	if err := coupon.CheckPIN(text); err != nil {
 		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "pin", err.Error())

@@ -33,18 +33,18 @@ func (r *Redemption) pointsDemand(p *part) (field, details string) {
 	id := p.asked.Reward.ID
 	switch {
 	case !p.Look.View.InPoints():
-		return "reward.points", "Points are spent of loyalty cards, and this voucher is none"
+		return "reward.points", "Points can only be spent from a loyalty card"
 	case id == "":
-		return "reward.points", "A loyalty card is redeemed for a number of points, and the request does not name one"
+		return "reward.points", "Specify the number of points to redeem from the loyalty card"
 	}
 	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentReward, id)
 	if !ok {
 		return "reward.id", "Cannot find reward with id " + id
 	}
 	if reward, ok := r.E.Rewards.Of(d); ok && reward.Coin != nil && r.replaces != nil {
-		return "reward.id", "Points do not pay in a change of an order: redeem them on it afterwards"
+		return "reward.id", "Points cannot be spent in an order change: redeem them afterwards"
 	}
-	return "reward.id", "The loyalty program of this card has no such reward to give: it is not assigned to it, its campaign is over, or nobody has the card"
+	return "reward.id", "The reward is unavailable: it is not assigned to the card's program, its campaign has ended, or the card has no owner"
 }
 
 // payPoints asks the card for the points that the request names. To the arithmetic of
@@ -65,10 +65,10 @@ func pointsOf(c *core.Call, w *wire.LoyaltyCard, key, field string) (int64, erro
 	}
 	points := w.Points.Value
 	if err := coupon.CheckAmount(points); err != nil {
-		return 0, core.Field(c, key, field+".points", "is outside what an amount may be")
+		return 0, core.Field(c, key, field+".points", "is outside the allowed range for amounts")
 	}
 	if w.Balance.Or(points) != points {
-		return 0, core.Field(c, key, field+".balance", "must be as many as points: a new card has all that it was given")
+		return 0, core.Field(c, key, field+".balance", "must equal points for a new card")
 	}
 	return points, nil
 }
@@ -79,7 +79,7 @@ func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCrea
 		l = new(wire.LoyaltyCard)
 	}
 	if l.ExpirationRules.IsSet() {
-		return core.Field(c, wire.KeyNotSupported, "loyalty_card.expiration_rules", "are those of a program: when points end its campaign says, or POST /v1/loyalties/members/{code}/balance")
+		return core.Field(c, wire.KeyNotSupported, "loyalty_card.expiration_rules", "are set on the loyalty program, or per credit with POST /v1/loyalties/members/{code}/balance")
 	}
 	card, err := cardOf(c, l.Points, l.Balance, w.Redemption.RedeemedPoints, wire.KeyInvalidVoucher, "loyalty_card.points", "loyalty_card.balance")
 	if err != nil || !card.said && campaign != nil {

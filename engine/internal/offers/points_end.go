@@ -119,7 +119,7 @@ func (e *Offers) endOfAdded(c *core.Call, card *shard.Look, req *wire.PointsChan
 	program := v.Campaign(card.View.Campaign)
 	switch {
 	case req.ExpirationDate != 0 && req.ExpirationType != "" && req.ExpirationType != wire.PointsEndByDate:
-		return 0, core.Field(c, wire.KeyInvalidAddBalanceParams, "expiration_date", "belongs to the expiration_type "+wire.PointsEndByDate)
+		return 0, core.Field(c, wire.KeyInvalidAddBalanceParams, "expiration_date", "is only allowed with the expiration_type "+wire.PointsEndByDate)
 	case req.ExpirationDate == 0 && req.ExpirationType == wire.PointsEndByDate:
 		return 0, core.Field(c, wire.KeyInvalidAddBalanceParams, "expiration_date", "is required with the expiration_type "+wire.PointsEndByDate)
 	case req.ExpirationDate != 0:
@@ -127,7 +127,7 @@ func (e *Offers) endOfAdded(c *core.Call, card *shard.Look, req *wire.PointsChan
 		end := req.ExpirationDate
 		e.SettleDaysOf(ProjectOf(c, v), program, &start, &end)
 		if int64(end) <= now && !card.HasReceipt {
-			return 0, core.Field(c, wire.KeyInvalidAddBalanceParams, "expiration_date", "is over: nobody could spend these points")
+			return 0, core.Field(c, wire.KeyInvalidAddBalanceParams, "expiration_date", "is in the past, so the points could not be spent")
 		}
 		return int64(end), nil
 	case req.ExpirationType == wire.PointsStay:

@@ -69,8 +69,8 @@ func WorthOfPoints(coin *wire.RewardCoin, currency coupon.Currency, has int64) i
 
 // errPaidWithPoints refuses to give back a part of an order on which points have paid.
 func errPaidWithPoints(c *core.Call) error {
-	return core.Fail(c, wire.KeyNotSupported, "Points have paid for this order, and they go back whole or not at all in this version. "+
-		"Roll the redemption back, and redeem anew for what the customer keeps")
+	return core.Fail(c, wire.KeyNotSupported, "This order was paid with points, which cannot be partially refunded. "+
+		"Roll back the redemption, then redeem again for the items the customer keeps")
 }
 
 func (s *storedOrder) isPaidWithPoints() bool {

@@ -41,7 +41,7 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 		return nil, ViewError(&c, err)
 	}
 	if n := req.VouchersCount.Or(0); n < 0 || n > coupon.GenerateCountMax {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "vouchers_count", "is outside what a campaign can have")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "vouchers_count", "is outside the allowed range for a campaign")
 	}
 	codes := req.VouchersCount.Or(e.CodesOf(campaign))
 	out := &wire.Preflight{Object: "campaign_preflight", CampaignID: campaign.ID, Cost: e.costOf(v, p, campaign, codes),
@@ -62,7 +62,7 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 		}
 	}
 	if len(orders) > wire.PreflightOrdersMax {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "orders", "has more than five")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "orders", "has more than five entries")
 	}
 	begun := *campaign
 	begun.Active, begun.Draft, begun.Schedule, begun.Voucher.HolderOnly = true, false, nil, false

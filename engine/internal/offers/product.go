@@ -135,7 +135,7 @@ func PricedHere(c *core.Call, currency, home string) error {
 	if currency == "" || wire.CurrencyOf(currency) == home {
 		return nil
 	}
-	return core.Field(c, wire.KeyInvalidPayload, "currency", "is "+strconv.Quote(currency)+", and prices of products are in "+home+" here: write what it costs in "+home)
+	return core.Field(c, wire.KeyInvalidPayload, "currency", "is "+strconv.Quote(currency)+", but product prices are in "+home+": give the price in "+home)
 }
 
 // PutSKU is PutProduct for a variant of a product.
@@ -161,7 +161,7 @@ func (e *Offers) PutSKU(ctx context.Context, c core.Call, product, ref string, r
 			}
 			if g.Currency != "" {
 				if _, err := coupon.ParseCurrency(g.Currency); err != nil {
-					return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is no currency of ISO 4217")
+					return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
 				}
 			}
 			return json.Marshal(&g)

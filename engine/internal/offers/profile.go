@@ -46,7 +46,7 @@ func (r *Redemption) readProfile(p *profile) bool {
 	var v shard.CustomerView
 	if id := r.customer.ID; id != (coupon.ID{}) && r.E.core.ShardOf(id.Slot).State.Customer(r.project.Ordinal, id, &v) {
 		if err := DecryptProfile(&v, &p.said); err != nil {
-			r.E.core.Log.Error("a rule asks for a customer whose profile does not open", "customer", r.E.CustomerID(v.ID), "error", err)
+			r.E.core.Log.Error("failed to decrypt a customer profile needed by a rule", "customer", r.E.CustomerID(v.ID), "error", err)
 			return false
 		}
 		p.id, p.created, p.updated = v.ID, v.Created, v.Updated

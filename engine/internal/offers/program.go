@@ -44,7 +44,7 @@ func (e *Offers) FindMember(ctx context.Context, c *core.Call, program, ref stri
 	return l, nil
 }
 
-const onlyOfPrograms = "belongs to a campaign of the type " + wire.CampaignLoyaltyProgram
+const onlyOfPrograms = "is only allowed in campaigns of type " + wire.CampaignLoyaltyProgram
 
 // compileProgram checks what only a loyalty program may say of itself.
 func compileProgram(c *core.Call, req *wire.CampaignCreate, p *catalog.Publishing) (err error) {
@@ -81,7 +81,7 @@ func patchProgram(c *core.Call, m *catalog.Campaign, req *wire.CampaignUpdate, b
 	case !isProgram:
 		return nil, core.Field(c, wire.KeyNotSupported, "loyalty_card", onlyOfPrograms)
 	case req.Voucher != nil:
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "loyalty_card", "excludes voucher, which has one of its own")
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "loyalty_card", "cannot be combined with voucher, which has its own value")
 	}
 	return &wire.CampaignVoucher{LoyaltyCard: req.LoyaltyCard}, nil
 }

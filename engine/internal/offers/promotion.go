@@ -98,7 +98,7 @@ func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog
 		return nil, err
 	}
 	if err := e.makeTierCode(ctx, c, ProjectOf(c, e.core.Catalog.View()), d); err != nil {
-		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier is written, and what it counts with was not made yet: "+err.Error())
+		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but its usage counter was not created yet: "+err.Error())
 	}
 	if rule == "" || e.TermsOf(e.core.Catalog.View(), ProjectOf(c, e.core.Catalog.View()), []byte(d.ID)) != nil {
 		return d, nil // a retry finds what the first attempt did
@@ -109,10 +109,10 @@ func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog
 // roomForTiers refuses more tiers than a campaign, which has some, or a project may have.
 func (e *Offers) roomForTiers(c *core.Call, has, more int) error {
 	if has+more > tiersMax {
-		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign has at most %d tiers", tiersMax))
+		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign can have at most %d tiers", tiersMax))
 	}
 	if int(e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentTier))+more > projectTiersMax {
-		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project has at most %d tiers; delete those that are over", projectTiersMax))
+		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d tiers; delete expired ones", projectTiersMax))
 	}
 	return nil
 }
@@ -124,18 +124,18 @@ func (e *Offers) RuleOfTier(ctx context.Context, c *core.Call, d *catalog.Docume
 		quiet := *c
 		quiet.Key = ""
 		if err := e.DeletePromotionTier(ctx, quiet, d.ID); err != nil && !core.IsKey(err, wire.KeyNotFound) {
-			return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The validation rule was deleted, and the tier without it is still there: "+err.Error())
+			return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The validation rule was deleted, but its tier could not be removed: "+err.Error())
 		}
 		return nil, core.MissingRef(c, "validation rule", rule, "validation_rules[0]")
 	}
 	if err != nil {
-		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier is written, and does not follow its rule yet: "+err.Error())
+		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but its rule is not assigned yet: "+err.Error())
 	}
 	if live {
 		quiet := *c
 		quiet.Key = ""
 		if _, err := e.SetPromotionTierEnabled(ctx, quiet, d.ID, true); err != nil {
-			return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier is written, and is not switched on yet: "+err.Error())
+			return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but is not enabled yet: "+err.Error())
 		}
 	}
 	return e.core.FindDocument(ctx, c, tierKind, d.ID, core.RoleUser)
@@ -149,7 +149,7 @@ func (e *Offers) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*tier
 	case req.Name == "":
 		return nil, core.Field(c, wire.KeyInvalidPayload, "name", "is required")
 	case req.Action == nil || req.Action.Discount == nil:
-		return nil, core.Field(c, wire.KeyInvalidPayload, "action.discount", "is required: what the tier gives")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "action.discount", "is required: the tier's discount")
 	}
 	var err error
 	if t.Category, err = e.categoryNamed(c, req.Category, req.CategoryID); err != nil {
@@ -188,7 +188,7 @@ func (e *Offers) compileTierLimits(c *core.Call, limits []wire.CampaignLimit) ([
 	for i := range limits {
 		if scope := limits[i].Scope; scope != wire.ScopePerCode && scope != wire.ScopePerCustomerPerCode {
 			return nil, core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("limits[%d].scope", i),
-				"must be "+wire.ScopePerCode+" or "+wire.ScopePerCustomerPerCode+", which count this tier; the others are limits of the campaign")
+				"must be "+wire.ScopePerCode+" or "+wire.ScopePerCustomerPerCode+" for a tier; set other limits on the campaign")
 		}
 	}
 	return e.compileTerms(c, wire.VoucherDiscount, &wire.CampaignTerms{Limits: limits})
@@ -242,7 +242,7 @@ func (e *Offers) editTier(ctx context.Context, c *core.Call, id string, said any
 func (e *Offers) editedTier(c *core.Call, old *catalog.Document, copied *wire.Copied, edit func(*tierBody) error) (*tierBody, *Edit, error) {
 	now, ok := e.tiers.of(old)
 	if !ok {
-		return nil, nil, core.Fail(c, wire.KeyNotSupported, "This version cannot read the tier, which a later one wrote")
+		return nil, nil, core.Fail(c, wire.KeyNotSupported, "The tier was written by a newer version and cannot be read")
 	}
 	changed := now.tierBody
 	if err := edit(&changed); err != nil {

@@ -17,9 +17,9 @@ import (
 func (e *Offers) compilePromotion(c *core.Call, req *wire.CampaignCreate) (*catalog.VoucherSpec, error) {
 	switch {
 	case req.Voucher != nil:
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher", "does not belong to a promotion, which has tiers")
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher", "is not allowed in a promotion, which uses tiers")
 	case req.VouchersCount.Or(0) != 0:
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "vouchers_count", "does not belong to a promotion, which has no vouchers")
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "vouchers_count", "is not allowed in a promotion, which has no vouchers")
 	case req.Type != "" && req.Type != wire.CampaignStatic:
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "type", "must be "+wire.CampaignStatic+" for a promotion")
 	}
@@ -84,7 +84,7 @@ func fieldWithin(err error, path string) error {
 // checkPromotionLimits leaves room for the limits of tiers: one use counts under all of them.
 func checkPromotionLimits(c *core.Call, n int) error {
 	if n > promotionLimitsMax {
-		return core.Field(c, wire.KeyInvalidCampaignParams, "limits", fmt.Sprintf("A promotion has at most %d limits, and each of its tiers %d of its own",
+		return core.Field(c, wire.KeyInvalidCampaignParams, "limits", fmt.Sprintf("A promotion can have at most %d limits, plus %d per tier",
 			promotionLimitsMax, tierLimitsMax))
 	}
 	return nil

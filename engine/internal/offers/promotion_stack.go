@@ -28,7 +28,7 @@ func (e *Offers) CreatePromotionStack(ctx context.Context, c core.Call, campaign
 		return nil, err
 	}
 	if len(e.stacksOf(e.core.Catalog.View(), found.Ordinal)) >= stacksMax {
-		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign has at most %d stacks", stacksMax))
+		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign can have at most %d stacks", stacksMax))
 	}
 	body := &stackBody{Name: req.Name}
 	if req.Tiers != nil {
@@ -60,10 +60,10 @@ func (e *Offers) compileStack(c *core.Call, campaign uint32, body *stackBody) (j
 	for i, id := range body.Tiers {
 		field := fmt.Sprintf("tiers.ids[%d]", i)
 		if d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentTier, id); !ok || d.Campaign != campaign {
-			return nil, core.Field(c, wire.KeyInvalidPayload, field, "is no tier of the campaign")
+			return nil, core.Field(c, wire.KeyInvalidPayload, field, "is not a tier of the campaign")
 		}
 		if slices.Index(body.Tiers, id) < i {
-			return nil, core.Field(c, wire.KeyInvalidPayload, field, "is there twice")
+			return nil, core.Field(c, wire.KeyInvalidPayload, field, "is listed twice")
 		}
 	}
 	text, err := json.Marshal(body)
@@ -109,7 +109,7 @@ func (e *Offers) UpdatePromotionStack(ctx context.Context, c core.Call, campaign
 	d, err := e.core.EditDocument(ctx, &c, stackKind, id, req, func(old *catalog.Document) (string, json.RawMessage, error) {
 		now, ok := e.stacks.Of(old)
 		if !ok {
-			return "", nil, core.Fail(&c, wire.KeyNotSupported, "This version cannot read the stack, which a later one wrote")
+			return "", nil, core.Fail(&c, wire.KeyNotSupported, "The stack was written by a newer version and cannot be read")
 		}
 		changed := *now
 		patchField(&changed.Name, req.Name)

@@ -25,7 +25,7 @@ func (e *Offers) Prospect(ctx context.Context, c core.Call, id, customer string)
 	}
 	for _, area := range []staff.Area{staff.Try, staff.Customers} {
 		if !c.Caller.May(area, staff.Read) && (area == staff.Try || customer != "") {
-			return nil, core.Fail(&c, wire.KeyForbidden, "The key does not allow this: it needs the scope "+area.String())
+			return nil, core.Fail(&c, wire.KeyForbidden, "The API key requires the scope "+area.String())
 		}
 	}
 	r.AnyOrder, r.anySale, r.anyCustomer = true, true, customer == ""

@@ -235,7 +235,7 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	}
 	at, err := time.Parse(time.RFC3339Nano, cursor)
 	if err != nil {
-		return 0, core.Field(q.C, wire.KeyInvalidPayload, "options.starting_after", "must be more_starting_after of the page before")
+		return 0, core.Field(q.C, wire.KeyInvalidPayload, "options.starting_after", "must be the more_starting_after value of the previous page")
 	}
 	alone := at.Nanosecond()%int(time.Millisecond) == 0
 	for i := range q.found {
@@ -246,7 +246,7 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 			break
 		}
 	}
-	return 0, core.Field(q.C, wire.KeyInvalidPayload, "options.starting_after", "names an offer that is gone; begin with the first page")
+	return 0, core.Field(q.C, wire.KeyInvalidPayload, "options.starting_after", "refers to an offer that no longer exists; start from the first page")
 }
 
 // near lists what the order would get if it cost more.

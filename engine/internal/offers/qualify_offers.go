@@ -74,7 +74,7 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error
 		}
 		for _, name := range filter.Fields() {
 			if !slices.Contains(offerFields[:], name) {
-				return nil, core.Field(q.C, wire.KeyNotSupported, "options.filters."+name, "is no filter of offers here: "+strings.Join(offerFields[:], ", "))
+				return nil, core.Field(q.C, wire.KeyNotSupported, "options.filters."+name, "is not a supported filter; valid filters: "+strings.Join(offerFields[:], ", "))
 			}
 		}
 	}
@@ -156,7 +156,7 @@ func (q *Qualification) field(o *Offer, name string) []byte {
 	}
 	text, err := json.Marshal(value)
 	if err != nil {
-		panic("a text has no JSON: " + err.Error())
+		panic("encode string: " + err.Error())
 	}
 	return text
 }

@@ -230,7 +230,7 @@ func (r *Redemption) Run(ctx context.Context) (shard.Reply, error) {
 }
 
 func (r *Redemption) keepsChanging() error {
-	return core.Fail(r.C, wire.KeyUnavailable, "The code kept changing under the request; try again")
+	return core.Fail(r.C, wire.KeyUnavailable, "The code was modified concurrently; try again")
 }
 
 // Propose hands the command to the log and waits until it is durable and decided.

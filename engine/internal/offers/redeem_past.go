@@ -21,17 +21,17 @@ func (r *Redemption) mayTellPast() error {
 	c := r.C
 	switch {
 	case r.Reads || r.validates || r.simulated():
-		return core.Field(c, wire.KeyNotSupported, "past", "What has happened is written down as it was, and there is nothing to ask. Leave past out to try a redemption of now")
+		return core.Field(c, wire.KeyNotSupported, "past", "A past redemption cannot be validated or dry-run. Omit past to test a current redemption")
 	case core.AsShopper(c) != nil || !c.Caller.May(staff.Redemptions, staff.Change):
-		return core.Field(c, wire.KeyForbidden, "past", c.Caller.Staff.Named()+" redeems now, and writes no history: that needs the scope "+staff.Redemptions.String())
+		return core.Field(c, wire.KeyForbidden, "past", c.Caller.Staff.Named()+" cannot record past redemptions without the scope "+staff.Redemptions.String())
 	case len(r.wanted) > 1:
-		return core.Field(c, wire.KeyNotSupported, "redeemables[1]", "A redemption of the past is of one voucher. Send one for each, with the same order.source_id")
+		return core.Field(c, wire.KeyNotSupported, "redeemables[1]", "A past redemption must have exactly one voucher. Send one request per voucher, with the same order.source_id")
 	case r.wanted[0].Object != wire.ObjectVoucher:
-		return core.Field(c, wire.KeyNotSupported, "redeemables[0].object", "A redemption of the past is of a voucher. For an order without one, POST /v1/orders with past")
+		return core.Field(c, wire.KeyNotSupported, "redeemables[0].object", "A past redemption requires a voucher. For an order without one, use POST /v1/orders with past")
 	case r.req.Session != nil && r.req.Session.Key != "":
-		return core.Field(c, wire.KeyInvalidPayload, "session", "reserves codes, and nothing is reserved in the past")
+		return core.Field(c, wire.KeyInvalidPayload, "session", "cannot be used with a past redemption")
 	case int64(r.req.CreatedAt) > r.E.core.Clock.UnixMilli():
-		return core.Field(c, wire.KeyInvalidPayload, "created_at", "is in the future, and the redemption is from before you moved here")
+		return core.Field(c, wire.KeyInvalidPayload, "created_at", "must not be in the future for a past redemption")
 	}
 	return nil
 }
@@ -49,11 +49,11 @@ func (r *Redemption) tellPast(p *part) error {
 	v, o := &p.Look.View, r.known.order
 	if !v.Found {
 		e := core.Missing(r.C, "voucher", p.asked.ID)
-		e.Details = "A redemption of the past is of a code that is known here. Import the code first, also one that is used up or over. An order alone needs none: POST /v1/orders with past"
+		e.Details = "A past redemption requires an existing code. Import the code first, even if it is used or expired. To record only the order, use POST /v1/orders with past"
 		return e
 	}
 	if o != nil && o.ID != (coupon.ID{}) && !o.IsPast() {
-		return core.Field(r.C, wire.KeyInvalidOrder, "past", "The order is known here already, and is not from before you moved here")
+		return core.Field(r.C, wire.KeyInvalidOrder, "past", "The order already exists and is not marked as past")
 	}
 	r.knowLines()
 	r.cart.fill(r.project, r.order)
@@ -77,7 +77,7 @@ func (r *Redemption) discountPast(p *part) error {
 	}
 	off := r.order.DiscountAmount.Or(0)
 	if off > r.stack.Result().Amount {
-		return core.Field(r.C, wire.KeyInvalidPayload, "order.discount_amount", "is more than the order cost")
+		return core.Field(r.C, wire.KeyInvalidPayload, "order.discount_amount", "exceeds the order total")
 	}
 	p.own = r.pastDiscount(off)
 	if off == 0 {
@@ -110,15 +110,15 @@ func (r *Redemption) paidPast(p *part) error {
 	in := p.asked.Gift.Currency
 	switch {
 	case !GivesFreely(r.C):
-		return core.Field(r.C, wire.KeyForbidden, field, r.C.Caller.Staff.Named()+" writes no history in which a card paid, since a rollback puts that on the card: it needs the scope "+staff.Balances.String())
+		return core.Field(r.C, wire.KeyForbidden, field, r.C.Caller.Staff.Named()+" cannot record past card payments, because a rollback would credit the card: this requires the scope "+staff.Balances.String())
 	case r.req.Order == nil || wire.Unnamed(r.req.Order.SourceID):
-		return core.Field(r.C, wire.KeyInvalidPayload, "order.source_id", "must say for which order the card has paid: by that it is known again, and given back once")
+		return core.Field(r.C, wire.KeyInvalidPayload, "order.source_id", "must identify the order that the card paid for, so that it is recorded and refunded only once")
 	case paid <= 0:
-		return core.Field(r.C, wire.KeyInvalidPayload, field, "must say how much was taken from the card")
+		return core.Field(r.C, wire.KeyInvalidPayload, field, "must specify the amount charged to the card")
 	case in != "" && in != coupon.Currency(v.Currency).String(), r.cart.has && !v.InPoints() && r.cart.currency.Numeric() != v.Currency:
 		return core.Refused(r.C, coupon.CurrencyMismatch, "The card is in "+coupon.Currency(v.Currency).String())
 	case r.cart.has && !v.InPoints() && paid > r.stack.Result().Amount:
-		return core.Field(r.C, wire.KeyInvalidPayload, field, "is more than the order cost")
+		return core.Field(r.C, wire.KeyInvalidPayload, field, "exceeds the order total")
 	}
 	p.use.Gift, p.use.GiftMax, p.use.GiftAsked = paid, paid, paid
 	p.reward = nil // it was given then

@@ -87,7 +87,7 @@ func (e *Offers) mayChangeSold(ctx context.Context, c *core.Call, req *wire.Orde
 	case !req.Sold:
 		return nil
 	case !req.Redeemables.Set:
-		return core.Field(c, wire.KeyInvalidPayload, "redeemables", "must say what each code gives after a change that is made already")
+		return core.Field(c, wire.KeyInvalidPayload, "redeemables", "must specify each code's amount for a completed order change")
 	case req.Dry:
 		return errSoldIsNoQuestion(c)
 	}
@@ -102,13 +102,13 @@ func (e *Offers) mayChangeSold(ctx context.Context, c *core.Call, req *wire.Orde
 
 func maySaySold(c *core.Call) error {
 	if core.AsShopper(c) != nil || !c.Caller.May(staff.Sold, staff.Change) {
-		return core.Field(c, wire.KeyForbidden, "sold", c.Caller.Staff.Named()+" does not say what a code gave: that needs the scope "+staff.Sold.String())
+		return core.Field(c, wire.KeyForbidden, "sold", c.Caller.Staff.Named()+" cannot report offline sales without the scope "+staff.Sold.String())
 	}
 	return nil
 }
 
 func errSoldIsNoQuestion(c *core.Call) error {
-	return core.Field(c, wire.KeyNotSupported, "sold", "A sale that is made is written down as it was, and there is nothing to ask. Leave sold out to try a redemption")
+	return core.Field(c, wire.KeyNotSupported, "sold", "A completed sale cannot be validated or dry-run. Omit sold to test a redemption")
 }
 
 // checkSold refuses a request that may not say that it is sold, or does not say what was given.
@@ -116,7 +116,7 @@ func (r *Redemption) checkSold() error {
 	c, req := r.C, r.req
 	if r.isSold = req.Sold; !r.isSold {
 		if i := slices.IndexFunc(req.Redeemables, func(one wire.Redeemable) bool { return one.Given != nil }); i >= 0 {
-			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("redeemables[%d].given", i), "goes with sold: else Scrip computes what a code gives")
+			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("redeemables[%d].given", i), "is only allowed with sold: otherwise Scrip calculates the discount")
 		}
 		return nil
 	}
@@ -124,9 +124,9 @@ func (r *Redemption) checkSold() error {
 	case r.Reads || r.validates || r.simulated():
 		return errSoldIsNoQuestion(c)
 	case req.Past:
-		return core.Field(c, wire.KeyInvalidPayload, "sold", "does not go with past, which takes nothing from a code")
+		return core.Field(c, wire.KeyInvalidPayload, "sold", "cannot be combined with past")
 	case req.Order == nil || wire.Unnamed(req.Order.SourceID):
-		return core.Field(c, wire.KeyInvalidPayload, "order.source_id", "must say which order was sold: by that it is known again")
+		return core.Field(c, wire.KeyInvalidPayload, "order.source_id", "must identify the sold order, so that it is recorded only once")
 	}
 	if err := maySaySold(c); err != nil {
 		return err
@@ -144,17 +144,17 @@ func checkGiven(c *core.Call, field string, one *wire.Redeemable, lines int) err
 	given := one.Given
 	switch {
 	case one.Object == wire.ObjectPromotionStack:
-		return core.Field(c, wire.KeyNotSupported, field+"object", "A sale that is made names each tier of a stack, with what it gave")
+		return core.Field(c, wire.KeyNotSupported, field+"object", "A completed sale must list each tier of a stack with its discount")
 	case one.Reward != (wire.RewardUse{}):
-		return core.Field(c, wire.KeyNotSupported, field+"reward", "Points are spent by a redemption of their own, without sold")
+		return core.Field(c, wire.KeyNotSupported, field+"reward", "Points must be spent in a separate redemption, without sold")
 	case given == nil && !one.Gift.Credits.Set:
-		return core.Field(c, wire.KeyInvalidPayload, field+"given", "must say what the code took off, or gift.credits what the card paid")
+		return core.Field(c, wire.KeyInvalidPayload, field+"given", "must specify the discount; for a card payment, use gift.credits")
 	case coupon.CheckAmount(givenFor(one)) != nil || one.Gift.Credits == wire.Some[int64](0):
-		return core.Field(c, wire.KeyInvalidPayload, field+"given", "is outside what an amount may be; a card that paid nothing is left out")
+		return core.Field(c, wire.KeyInvalidPayload, field+"given", "is outside the allowed range for amounts; omit cards that paid nothing")
 	case given == nil:
 		return nil
 	case given.Amount != givenFor(one):
-		return core.Field(c, wire.KeyInvalidPayload, field+"given.amount", "is not what gift.credits says")
+		return core.Field(c, wire.KeyInvalidPayload, field+"given.amount", "does not match gift.credits")
 	case len(given.Items) != 0 && len(given.Items) != lines:
 		return core.Field(c, wire.KeyInvalidPayload, field+"given.items", fmt.Sprintf("must have a number for each of the %d items of the order", lines))
 	}
@@ -193,7 +193,7 @@ func (r *Redemption) misfit(p *part) (field, details string) {
 	for &r.Parts[i] != p {
 		i++
 	}
-	return r.place(i) + ".given", "It is more than the codes before it leave of the order, of an item, or of what no item names"
+	return r.place(i) + ".given", "The amount exceeds what the preceding codes leave of the order, an item, or the unitemized remainder"
 }
 
 // soldCredits are asked of a card: what it paid in the shop, or all that is on it. An empty one is refused.

@@ -230,7 +230,7 @@ func (e *Offers) startOf(c *core.Call, p Page, kind cursorKind) (after views.Pos
 	}
 	after, ok := views.ParsePosition(b)
 	if !ok {
-		return after, 0, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not one that this list gave out")
+		return after, 0, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor returned by this list")
 	}
 	return after, 0, nil
 }
@@ -250,7 +250,7 @@ func descending(c *core.Call, order string) (bool, error) {
 func ViewError(c *core.Call, err error) *wire.Error {
 	switch {
 	case errors.Is(err, views.ErrNoRoom):
-		return core.UntilHelped(c, "The disk is almost full: lists go on when there is room")
+		return core.UntilHelped(c, "The disk is almost full: lists resume when space is available")
 	case errors.Is(err, views.ErrNotReady):
 		return core.Fail(c, wire.KeyUnavailable, "The view is being built")
 	case errors.Is(err, views.ErrClosed):

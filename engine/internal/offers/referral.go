@@ -19,15 +19,15 @@ func (e *Offers) compileReferral(c *core.Call, p *catalog.Project, req *wire.Cam
 	program := req.ReferralProgram
 	if req.CampaignType != wire.CampaignReferralProgram {
 		if program != nil {
-			return nil, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program", "belongs to a campaign of the type "+wire.CampaignReferralProgram)
+			return nil, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program", "is only allowed in campaigns of type "+wire.CampaignReferralProgram)
 		}
 		if req.Voucher != nil && req.Voucher.IsReferralCode.Or(false) {
-			return nil, core.Field(c, wire.KeyNotSupported, "voucher.is_referral_code", "belongs to a campaign of the type "+wire.CampaignReferralProgram)
+			return nil, core.Field(c, wire.KeyNotSupported, "voucher.is_referral_code", "is only allowed in campaigns of type "+wire.CampaignReferralProgram)
 		}
 		return nil, nil
 	}
 	if req.Voucher.Type != wire.VoucherDiscount || req.Voucher.HolderOnly.Or(false) {
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher", "must be a DISCOUNT_VOUCHER that is not for its holder only: those who are invited redeem it")
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher", "must be a DISCOUNT_VOUCHER that is not restricted to its owner, because referred customers redeem it")
 	}
 	kept := wire.ReferralProgram{ConversionEventType: wire.EventRedemption}
 	if program != nil {
@@ -91,11 +91,11 @@ func (e *Offers) compileProgram(c *core.Call, p *catalog.Project, w *wire.Referr
 	kept.ConversionEventType = cmp.Or(w.ConversionEventType, wire.EventRedemption)
 	switch byEvent := kept.ConversionEventType == wire.EventOfCustomEvent; {
 	case byEvent && (w.CustomEvent == nil || w.CustomEvent.Name == ""):
-		return kept, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event.name", "is required: the event by which a referral succeeds")
+		return kept, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event.name", "is required: the event that completes a referral")
 	case byEvent:
 		kept.CustomEvent = w.CustomEvent
 	case w.CustomEvent != nil && w.CustomEvent.Name != "":
-		return kept, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event", "belongs to the conversion_event_type "+wire.EventOfCustomEvent)
+		return kept, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event", "is only allowed with the conversion_event_type "+wire.EventOfCustomEvent)
 	}
 	if w.ReferrerReward != nil {
 		reward, err := e.campaignOfReward(c, p, w.ReferrerReward.Campaign, "referral_program.referrer_reward.campaign")
@@ -123,9 +123,9 @@ func (e *Offers) compileRefereeReward(c *core.Call, p *catalog.Project, w *wire.
 	amount, ok := w.Amount.Get()
 	switch kind := reward.Voucher.Type; {
 	case kind != wire.VoucherGift && kind != wire.VoucherLoyalty:
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".related_object_parent.id", "must have gift cards or loyalty cards: a discount for those who are invited is that of the code")
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".related_object_parent.id", "must have gift cards or loyalty cards: set the referred customer's discount on the referral code")
 	case w.Type != "" && w.Type != kind:
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".type", "is not what the campaign "+reward.Name+" has: "+kind)
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".type", "does not match the type of the campaign "+reward.Name+": "+kind)
 	case !ok || amount < 1 || amount > coupon.AmountMax:
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".amount", "must be at least 1")
 	default:
@@ -149,7 +149,7 @@ func (e *Offers) campaignOfReward(c *core.Call, p *catalog.Project, ref, field s
 	case !ok:
 		return nil, core.MissingRef(c, "campaign", ref, field)
 	case reward.Type != wire.CampaignAutoUpdate || len(reward.Referral) > 0 || reward.CampaignType == wire.CampaignPromotion:
-		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field, "must have vouchers, and the type AUTO_UPDATE, so that there is always a code")
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field, "must be a voucher campaign of type AUTO_UPDATE, so that a code is always available")
 	}
 	return reward, nil
 }

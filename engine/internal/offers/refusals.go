@@ -252,7 +252,7 @@ func (e *Offers) refusalCursor(c *core.Call, cursor string) ([]refusalPlace, err
 	}
 	places, ok := readPlaces(b)
 	if !ok || len(places) == 0 {
-		return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is from before a node's last start, which emptied its list")
+		return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is no longer valid because a node restarted; start from the first page")
 	}
 	return places, nil
 }
@@ -343,7 +343,7 @@ func (e *Offers) RefusalCounts(ctx context.Context, c core.Call, q RefusalCountQ
 	found, missing, err := e.countsOfAll(ctx, &cq)
 	switch {
 	case errors.Is(err, refusals.ErrTooManyRows):
-		return nil, core.Field(&c, wire.KeyQueryTooLarge, "step", "The answer would have too many rows: ask for a longer step or a shorter range")
+		return nil, core.Field(&c, wire.KeyQueryTooLarge, "step", "The response would have too many rows: use a longer step or a shorter range")
 	case err != nil:
 		return nil, core.Fail(&c, wire.KeyUnavailable, err.Error())
 	}

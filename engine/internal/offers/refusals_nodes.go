@@ -54,7 +54,7 @@ func telling[Q, A any](f func(*Q) (*A, error)) func(context.Context, string, []b
 	return func(_ context.Context, _ string, question []byte) ([]byte, error) {
 		q := new(Q)
 		if err := json.Unmarshal(question, q); err != nil {
-			return nil, fmt.Errorf("a question about refusals: %w", err)
+			return nil, fmt.Errorf("query declined redemptions: %w", err)
 		}
 		a, err := f(q)
 		if err != nil {
@@ -133,7 +133,7 @@ func (e *Offers) recentOfAll(ctx context.Context, c *core.Call, rq *refusals.Rec
 			continue
 		}
 		if p.opened != 0 && p.opened != a.said.Opened {
-			return found, nil, nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is from before a node's last start, which emptied its list")
+			return found, nil, nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is no longer valid because a node restarted; start from the first page")
 		}
 		p.opened = a.said.Opened
 		next, lists = append(next, p), append(lists, a.said)

@@ -34,7 +34,7 @@ func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 	case coupon.VoucherDisabled:
 		switch {
 		case p.campaign != nil && p.campaign.Draft:
-			details = "The campaign is a draft: until it is enabled it redeems in dry only"
+			details = "The campaign is a draft: only dry runs work until it is enabled"
 		case p.promotion != nil && p.promotion.Off: // the shard takes it for the campaign's switch
 			if details = "The promotion tier is disabled"; !p.campaign.Active {
 				details = "The promotion tier and its campaign are disabled"
@@ -55,7 +55,7 @@ func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 	case coupon.CurrencyMismatch:
 		details = r.currencies(p)
 	case coupon.NoEffect:
-		details = r.whyNoEffect(p) + "It is not used up"
+		details = r.whyNoEffect(p) + "The code was not used"
 	case coupon.NotFound:
 		details = "Cannot find " + strings.ReplaceAll(p.object(), "_", " ") + " with id " + p.asked.ID
 		if r.E.typos.of(r.View, r.project, p.asked.ID) {
@@ -81,9 +81,9 @@ func (r *Redemption) whyNoEffect(p *part) string {
 	case r.stack.Result().TotalAmount <= r.cart.order.AlreadyPaid:
 		return "Nothing is left to pay. "
 	case discounts && d.Kind == promo.Fixed:
-		return "The fixed price is not below the present one. "
+		return "The fixed price is not below the current price. "
 	case discounts && d.Kind == promo.Percent:
-		return "What it would take off is less than the smallest coin. "
+		return "The discount rounds to zero. "
 	}
 	return ""
 }
@@ -93,10 +93,10 @@ func (r *Redemption) lacksAmount() (field, details string) {
 	for i := range r.cart.order.Items {
 		if it := &r.cart.order.Items[i]; !it.HasAmount && !it.HasPrice && it.Quantity > 0 {
 			field = "order.items[" + strconv.Itoa(i) + "].price"
-			return field, field + " is missing, and no product here gives it one"
+			return field, field + " is missing, and no stored product provides a price"
 		}
 	}
-	return "order.amount", "order.amount is missing, and there are no items with prices. Send it for an order that is known here, too"
+	return "order.amount", "order.amount is missing, and there are no items with prices. It is required even for an existing order"
 }
 
 // holderDetails says why somebody may not use a code that has or needs a holder.
@@ -105,9 +105,9 @@ func holderDetails(v *shard.CodeView) string {
 	case v.Holder != (coupon.ID{}):
 		return "The voucher belongs to another customer"
 	case v.Referral:
-		return "The voucher refers nobody: publish it to the customer who recommends you"
+		return "The referral code has no owner: assign it to the referring customer"
 	}
-	return "The voucher is for its holder only, and has none: publish it to a customer"
+	return "The voucher is restricted to its owner but has none: assign it to a customer"
 }
 
 // currencies says in which currency the order is, and in which the voucher, a rule or a budget counts.
@@ -122,21 +122,21 @@ func (r *Redemption) currencies(p *part) string {
 	if v := &p.Look.View; v.IsGift {
 		own = coupon.Currency(v.Currency).String()
 		if said := p.asked.Gift.Currency; said != "" && said != own {
-			return "The credits are in " + said + ", the voucher in " + cmp.Or(own, "points")
+			return "The credits are in " + said + ", but the voucher is in " + cmp.Or(own, "points")
 		}
 	} else if d, ok := r.discountOf(p); ok {
 		own = cmp.Or(d.Currencies(), own)
 		if _, fits := d.In(r.cart.currency, r.cart.home); fits && r.cart.currency != unknownCurrency && r.cart.isForeign() {
-			return "The order is in " + order + ", and " + r.countedBy(p) + " in " + r.project.Currency
+			return "The order is in " + order + ", but " + r.countedBy(p) + " in " + r.project.Currency
 		}
 	}
 	switch { // the discount or the card fits, and what counts it does not
 	case own == order && r.isOtherCard(p):
-		return "The order is in " + order + ", and the campaign counts what cards pay in " + cardCurrency(r.project, p.campaign)
+		return "The order is in " + order + ", but the campaign counts card payments in " + cardCurrency(r.project, p.campaign)
 	case own == order:
 		own = r.project.Currency
 	}
-	return "The order is in " + order + ", the voucher in " + own
+	return "The order is in " + order + ", but the voucher is in " + own
 }
 
 // countedBy is what refuses other currencies than the project's, though the discount has them.
@@ -163,15 +163,19 @@ func refusalDetails(c *shard.Check) string {
 	switch c.Outcome {
 	case coupon.VoucherDisabled:
 		return disabledDetails(c.Scope)
+	case coupon.MissingCustomer:
+		return "Identify the customer by id, source_id, email or phone"
+	case coupon.LockedBySession:
+		return "Try again when a reservation is released or expires. To use your own reservation, send its session.key"
 	case coupon.VoucherNotActive:
 		return "It starts at " + coupon.FormatInstant(c.Wanted)
 	case coupon.VoucherExpired:
 		if c.Wanted != 0 {
-			return "It ended at " + coupon.FormatInstant(c.Wanted)
+			return "It expired at " + coupon.FormatInstant(c.Wanted)
 		}
 	case coupon.QuantityExceeded:
 		if c.Wanted != 0 {
-			return strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + " uses are taken"
+			return strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + " redemptions used"
 		}
 	case coupon.GiftAmountExceeded, coupon.PointsExceeded:
 		return "The balance is " + strconv.FormatInt(c.Actual, 10)

@@ -26,7 +26,7 @@ func (e *Offers) mayWithoutRelease(c *core.Call, n *core.Need) error {
 		return nil
 	case r != nil && !SameNeed(r.Shown, n):
 		core.Needs(c, n)
-		return core.Fail(c, wire.KeyOutdatedCopy, "What the request is about has changed since it was made")
+		return core.Fail(c, wire.KeyOutdatedCopy, "The resource has changed since approval was requested")
 	case r != nil:
 		r.Met = true
 		return nil
@@ -38,11 +38,11 @@ func (e *Offers) mayWithoutRelease(c *core.Call, n *core.Need) error {
 }
 
 var releaseReasons = map[string]string{
-	wire.RequestCampaign: "A second person releases a campaign that starts, gets other conditions, or may give more",
-	wire.RequestBudget:   "A second person releases such a budget",
-	wire.RequestCard:     "A second person releases a card with so much on it",
-	wire.RequestCodes:    "A second person releases a change of so many codes",
-	wire.RequestSetting:  "A second person releases that less has to be released",
+	wire.RequestCampaign: "Approval is required to start a campaign, change its conditions or increase its value",
+	wire.RequestBudget:   "Approval is required for a budget of this size",
+	wire.RequestCard:     "Approval is required for a card balance of this size",
+	wire.RequestCodes:    "Approval is required to change this many codes",
+	wire.RequestSetting:  "Approval is required to relax the approval settings",
 }
 
 // SameNeed reports the same change of the same state, whatever the project asks for by now.

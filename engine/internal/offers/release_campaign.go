@@ -288,5 +288,5 @@ func (e *Offers) mayChangeTier(c *core.Call, v catalog.View, rules catalog.Relea
 	if m == nil || !m.Active {
 		return nil
 	}
-	return core.Fail(c, wire.KeyForbidden, "A second person releases what a promotion gives: pause it, change its tiers, and ask to start it again")
+	return core.Fail(c, wire.KeyForbidden, "Approval is required to change a promotion's discount: pause it, change its tiers, then request approval to resume it")
 }

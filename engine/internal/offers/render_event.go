@@ -82,7 +82,7 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 	case shard.KindMessage:
 		if deed, ok := rec.Deed(); ok {
 			if err := e.deedData(rec, &deed, &d); err != nil {
-				e.core.Log.Error("an event lacks what could not be read", "record", rec.Seq, "error", err)
+				e.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
 			}
 			break
 		}
@@ -105,7 +105,7 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
 	}
 	if err := moneyOfOrder(g, rec, &d); err != nil {
-		e.core.Log.Error("an event lacks what could not be read", "record", rec.Seq, "error", err)
+		e.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()

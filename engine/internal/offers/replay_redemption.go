@@ -30,7 +30,7 @@ import (
 func (r *Redemption) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
 	switch {
 	case r.paid.repeated && r.costs(rec) != rec.Order && !costsUnknown(rec):
-		return reply, true, r.conflict(rec, "The card has paid for this order when it cost another amount. Roll that back, and redeem again")
+		return reply, true, r.conflict(rec, "The card already paid for this order when its total was different. Roll back that redemption, then redeem again")
 	case !r.paid.repeated && !r.sameRequest(rec):
 		return reply, true, r.conflict(rec, "")
 	}
@@ -78,7 +78,7 @@ func (r *Redemption) conflict(rec *shard.Record, why string) error {
 		change = "POST /v1/orders/" + url.PathEscape(string(number)) + "/changes"
 	}
 	if why == "" {
-		why = "Take a new key for another order. If this order has changed: " + change
+		why = "Use a new key for a different order. If this order has changed: " + change
 	}
 	return core.Refused(r.C, coupon.KeyConflict, details+". "+why+". To roll back: POST /v1/redemptions/"+first+path)
 }

@@ -95,7 +95,7 @@ func (e *Offers) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]in
 			break
 		}
 		if len(edges) > wire.ReportDaysMax {
-			return nil, core.Field(c, wire.KeyQueryTooLarge, "from", fmt.Sprintf("A report has at most %d days: ask for a shorter time", wire.ReportDaysMax))
+			return nil, core.Field(c, wire.KeyQueryTooLarge, "from", fmt.Sprintf("A report can cover at most %d days: choose a shorter range", wire.ReportDaysMax))
 		}
 	}
 	q.From, q.To = dateOf(first.From, zone), dateOf(last.From, zone)
@@ -107,7 +107,7 @@ func (e *Offers) dayNamed(c *core.Call, field, name string, zone *time.Location,
 	if name != "" {
 		day, err := time.ParseInLocation(time.DateOnly, name, zone)
 		if err != nil || day.Year() < 1971 || day.Year() > 9000 {
-			return promo.Interval{}, core.Field(c, wire.KeyInvalidQueryParams, field, "must be a day, as 2027-01-31")
+			return promo.Interval{}, core.Field(c, wire.KeyInvalidQueryParams, field, "must be a date such as 2027-01-31")
 		}
 		or = day.Add(12 * time.Hour).UnixMilli() // whatever the clocks do at midnight
 	}
@@ -141,7 +141,7 @@ func (e *Offers) addRefusals(ctx context.Context, c *core.Call, campaign *catalo
 			StepMinutes: uint32(step), From: edges[i], Until: edges[until]})
 		switch {
 		case errors.Is(err, refusals.ErrTooManyRows):
-			return core.Field(c, wire.KeyQueryTooLarge, "from", "The refusals of these days have too many reasons: ask for a shorter time")
+			return core.Field(c, wire.KeyQueryTooLarge, "from", "There are too many decline reasons in this period: choose a shorter range")
 		case err != nil:
 			return core.Fail(c, wire.KeyUnavailable, err.Error())
 		}

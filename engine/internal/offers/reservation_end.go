@@ -41,7 +41,7 @@ func (e *Offers) endReservations(ctx context.Context, c *core.Call) {
 
 func (e *Offers) tickToShow(ctx context.Context, c *core.Call, g *core.ShardGroup) {
 	if err := e.Tick(ctx, c, g); err != nil {
-		e.core.Log.Debug("an answer shows the time of the last change", "shard", g.Index, "error", err)
+		e.core.Log.Debug("response falls back to the time of the last change", "shard", g.Index, "error", err)
 	}
 }
 

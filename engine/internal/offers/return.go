@@ -37,7 +37,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 		return nil, review.err
 	}
 	if len(req.Items) == 0 && !req.Rest {
-		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must say what comes back")
+		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
 	}
 	g := e.core.ShardOf(red.Slot)
 	if _, err := g.Log.ReadIndex(ctx); err != nil { // what is read from here on is no older than the request
@@ -189,7 +189,7 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	}
 	policy := policyOf(r.Req)
 	if policy == promo.Recompute && s.forgotten() {
-		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The discount was not kept with this redemption; KEEP refunds what was paid")
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The discount was not stored with this redemption; use KEEP to refund the amount paid")
 	}
 	units, err := r.units(&sum)
 	if err == nil {
@@ -204,7 +204,7 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	switch refusal {
 	case coupon.OK:
 	case coupon.InvalidRollback: // units has seen to the lines
-		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "rest", "came back before")
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "rest", "was already returned")
 	default:
 		return nil, HistoryError(c, errSteps)
 	}
@@ -217,7 +217,7 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	q.Details = shard.AppendDetail(q.Details, shard.TagMetadata, r.Req.Metadata)
 	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(r.Req.Reason))
 	if len(q.Details) > coupon.TailBytesMax {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking id and metadata may take 8 KiB together")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
 	}
 	if HasText(r.Req.Metadata) {
 		q.Details = r.E.EncryptTexts(shard.KindReturn, q.Project, s.parent.Customer, q.Details, coupon.TailBytesMax)
@@ -260,9 +260,9 @@ func (r *GoodsReturn) units(done *promo.Refund) ([]int64, error) {
 		}
 		n, left := asked.Quantity.Or(1), done.Left(res, line)-units[line]
 		if n < 1 || n > left {
-			why := fmt.Sprintf("must be from 1 to %d, which the customer still has", left)
+			why := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
 			if left == 0 {
-				why = "is more than is left: all units came back before"
+				why = "is too large: all units were already returned"
 			}
 			return nil, core.Field(r.C, wire.KeyInvalidRollbackParams, field+".quantity", why)
 		}
@@ -302,12 +302,12 @@ func onlyLine(items []promo.Item, asked *wire.ReturnItem, meant func(i int) bool
 			continue
 		}
 		if line >= 0 {
-			return 0, "names several lines of the order: say which by its place, line"
+			return 0, "matches several order items: specify the position in line"
 		}
 		line = i
 	}
 	if line < 0 {
-		return line, "names no line that the order had when it was redeemed on"
+		return line, "does not match any item that the order had at redemption"
 	}
 	return line, ""
 }

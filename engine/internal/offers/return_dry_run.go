@@ -48,7 +48,7 @@ func (r *GoodsReturn) dryRun(ctx context.Context, id string) (*wire.Return, erro
 			return out, nil
 		}
 	}
-	return nil, core.Fail(c, wire.KeyUnavailable, "Goods of the order kept coming back under the request; try again")
+	return nil, core.Fail(c, wire.KeyUnavailable, "Other returns for this order were made concurrently; try again")
 }
 
 // foretell decides as the shard would (shard.applyReversal), and renders the record that it

@@ -158,7 +158,7 @@ func ReturnedBy(rec *shard.Record) (r returned, err error) {
 	}
 	before, n := binary.Uvarint(b[1:])
 	if n <= 0 {
-		return r, fmt.Errorf("what came back before a return: %w", node.ErrHistory)
+		return r, fmt.Errorf("read earlier returns: %w", node.ErrHistory)
 	}
 	r.Policy, r.Before = promo.Policy(b[0]), before
 	r.Sum, _, err = promo.DecodeRefund(b[1+n:])

@@ -43,7 +43,7 @@ func (r *GoodsReturn) wholeSale(ctx context.Context) error {
 	}
 	if len(with) > coupon.RedeemablesMax {
 		return core.Field(r.C, wire.KeyInvalidRollbackParams, "items",
-			fmt.Sprintf("are of an order with more than %d redemptions, which can only be rolled back", coupon.RedeemablesMax))
+			fmt.Sprintf("cannot be returned from an order with more than %d redemptions; roll them back instead", coupon.RedeemablesMax))
 	}
 	r.Sold, err = joinSales(r.G, base, with)
 	if err != nil {
@@ -66,8 +66,8 @@ func (r *GoodsReturn) paidAsSold(all []*soldOnOrder) error {
 	for _, s := range all {
 		gifts := saidAmount(&wire.Order{Items: s.items}) - saidAmount(&wire.Order{Items: withoutAdded(s.items)})
 		if s.stands() && s.at().Compare(said.paid) < 0 && !IsChange(said.as) && said.as.Order < s.Order.Amount-gifts {
-			return core.Refused(r.C, coupon.OrderRules, "The order cost less when it was paid than when it was redeemed on. Change it first, with "+
-				"POST /v1/orders/{id}/changes, which computes its codes anew and says what is due")
+			return core.Refused(r.C, coupon.OrderRules, "The order total dropped between redemption and payment. First "+
+				"use POST /v1/orders/{id}/changes to recalculate its codes and the amount due")
 		}
 	}
 	return nil
@@ -97,7 +97,7 @@ func (r *GoodsReturn) orderOf(ctx context.Context) (*ShopOrder, error) {
 	}
 	o, err := r.E.redeemedOnNumber(ctx, r.C, p, number)
 	if errors.Is(err, errViewsBehind) {
-		return nil, core.Fail(r.C, wire.KeyUnavailable, "The lists that say what else was redeemed on the order are being built; try again")
+		return nil, core.Fail(r.C, wire.KeyUnavailable, "The order's redemption index is being built; try again")
 	}
 	return o, OrNil(r.C, err)
 }

@@ -52,7 +52,7 @@ func (e *Offers) Rollbacks(ctx context.Context, c core.Call, id string, req *wir
 // rollbackEach gives back the redemptions that stand for one of several codes from before a restore.
 func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.Record, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	if req.Amount.Set {
-		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is for one voucher: give back a part of one of the redemptions of this order")
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: partially roll back one of the order's redemptions")
 	}
 	all, before := new(wire.RollbacksResponse), error(nil)
 	for i := range again {
@@ -172,7 +172,7 @@ func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) er
 	q.Details = shard.AppendDetail(q.Details, shard.TagMetadata, req.Metadata)
 	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(req.Reason))
 	if len(q.Details) > coupon.TailBytesMax {
-		return core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking id and metadata may take 8 KiB together")
+		return core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
 	}
 	return nil
 }
@@ -221,10 +221,10 @@ func rollbackRefused(c *core.Call, o coupon.Outcome, id string, goods bool) *wir
 	}
 	details := ""
 	if o == coupon.AlreadyRolledBack && goods {
-		details = "All that was redeemed on the order was rolled back, so Scrip computes nothing for its goods. What she has paid in money is yours to refund"
+		details = "All redemptions of the order were rolled back, so Scrip calculates no refund. Refund the customer's payment in your own system"
 	}
 	if o == coupon.InvalidRollback {
-		details = "It asks for more than is left to give back, for a part of a discount, or comes too late for the project's rollback_window_seconds"
+		details = "The amount exceeds the refundable amount or is part of a discount, or the project's rollback_window_seconds has passed"
 	}
 	e := core.Refused(c, o, details)
 	e.ResourceID, e.ResourceType = id, "redemption"

@@ -13,7 +13,7 @@ import (
 // before stays so.
 func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, asked *shard.Rollback, seen uint64) (shard.Reply, error) {
 	if asked.Amount != shard.RollbackAll {
-		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is for the redemption of one voucher: name that instead of all")
+		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher's redemption: use its ID instead of the parent's")
 	}
 	if len(shard.Children(nil, order)) == 0 { // a change took all codes off the order
 		return shard.Reply{Outcome: coupon.AlreadyRolledBack}, nil

@@ -43,7 +43,7 @@ func ReadDefinition(rule *catalog.ValidationRule) (d RuleDefinition) {
 func EncodeRule(c *core.Call, d *RuleDefinition) (json.RawMessage, error) {
 	kind, _, _ := strings.Cut(d.ContextType, ".")
 	if kind != "" && kind != wire.RuleContextGlobal && kind != wire.ObjectCampaign && kind != wire.ObjectVoucher {
-		return nil, core.Field(c, wire.KeyNotSupported, "context_type", "Validation rules are for redemptions, and not for "+d.ContextType)
+		return nil, core.Field(c, wire.KeyNotSupported, "context_type", "Validation rules apply to redemptions, not to "+d.ContextType)
 	}
 	if _, err := d.compile(); err != nil {
 		return nil, core.AsWire(c, err)
@@ -170,7 +170,7 @@ func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id strin
 }
 
 func ruleKeepsChanging(c *core.Call) error {
-	return core.Fail(c, wire.KeyUnavailable, "The validation rule kept changing under the request; try again")
+	return core.Fail(c, wire.KeyUnavailable, "The validation rule was modified concurrently; try again")
 }
 
 // typeKept leaves the usual type out, so that a rule which is saved as it was read stays the same.
@@ -213,8 +213,8 @@ func (e *Offers) DeleteValidationRule(ctx context.Context, c core.Call, id strin
 		}
 		v := e.core.Catalog.View()
 		if n := v.AssignmentsOf(rule.Ordinal) + codesByRule(v, rule.Project)[rule.ID]; n > 0 {
-			return core.Fail(&c, wire.KeyInvalidValidationRules, "Campaigns, vouchers and tiers that follow this rule: "+strconv.Itoa(n)+
-				". Delete its assignments first, or they would redeem without it")
+			return core.Fail(&c, wire.KeyInvalidValidationRules, "Campaigns, vouchers and tiers that use this rule: "+strconv.Itoa(n)+
+				". Delete its assignments first")
 		}
 		_, err = e.core.ChangeCatalog(ctx, &c, core.OpRule, struct{ Delete string }{id}, &catalog.DeleteRule{Project: rule.Project, Rule: rule.Ordinal})
 		if !core.IsReevaluate(err) {

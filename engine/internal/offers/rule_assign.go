@@ -60,13 +60,13 @@ func assignee(c *core.Call, req *wire.ValidationRuleAssign) (*wire.ValidationRul
 		switch {
 		case said.id == "":
 		case out.RelatedObjectID != "" || out.RelatedObjectType != "" && out.RelatedObjectType != said.object:
-			return nil, core.Field(c, wire.KeyInvalidPayload, said.object, "is one too many: a request assigns the rule to one object")
+			return nil, core.Field(c, wire.KeyInvalidPayload, said.object, "is a second target: assign the rule to one object per request")
 		default:
 			out.RelatedObjectType, out.RelatedObjectID = said.object, said.id
 		}
 	}
 	if out.RelatedObjectID == "" {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "related_object_id", "is required, or voucher, campaign or promotion_tier: it names what is to follow the rule")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "related_object_id", "is required unless voucher, campaign or promotion_tier specifies the target")
 	}
 	return out, nil
 }
@@ -95,8 +95,8 @@ func (e *Offers) assignment(ctx context.Context, c *core.Call, id string, req *w
 }
 
 func TooManyRules(c *core.Call) error {
-	return core.Fail(c, wire.KeyInvalidValidationRules, "A campaign follows at most "+strconv.Itoa(catalog.CampaignRulesMax)+
-		" validation rules; one of them may join many conditions")
+	return core.Fail(c, wire.KeyInvalidValidationRules, "A campaign can have at most "+strconv.Itoa(catalog.CampaignRulesMax)+
+		" validation rules; combine conditions in one rule")
 }
 
 // assignToCode makes a voucher or a promotion tier follow a rule. It has one of its own.
@@ -123,7 +123,7 @@ func (e *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req 
 	}
 	d, err := e.changeTerms(ctx, c, issued, campaign, func(t *codeTerms) error {
 		if t.Rule != "" && t.Rule != rule.ID {
-			return core.Fail(c, wire.KeyInvalidValidationRules, "It follows the validation rule "+t.Rule+" already. End that assignment first, or join the conditions of both")
+			return core.Fail(c, wire.KeyInvalidValidationRules, "The validation rule "+t.Rule+" is already assigned. Delete that assignment first, or combine both rules")
 		}
 		return e.nameRule(c, t, rule.ID)
 	})
@@ -132,7 +132,7 @@ func (e *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req 
 	}
 	terms, ok := e.terms.of(d)
 	if !ok {
-		return nil, core.Fail(c, wire.KeyInternalError, "the terms that were written cannot be read")
+		return nil, core.Fail(c, wire.KeyInternalError, "the stored terms cannot be read")
 	}
 	return assignmentOfCode(d, terms, object, related), nil
 }
@@ -198,7 +198,7 @@ func renderAssignments(v catalog.View, campaign *catalog.Campaign) *wire.Assignm
 func assignmentText(a *wire.RuleAssignment) wire.Raw {
 	text, err := json.Marshal(a)
 	if err != nil {
-		panic("an assignment has no JSON: " + err.Error())
+		panic("encode assignment: " + err.Error())
 	}
 	return text
 }
@@ -234,7 +234,7 @@ func (e *Offers) RuleOfNew(ctx context.Context, c *core.Call, req *wire.Campaign
 		return nil
 	case 1:
 	default:
-		return core.Field(c, wire.KeyInvalidCampaignParams, "validation_rules", "has one id at most; others are assigned to the campaign later")
+		return core.Field(c, wire.KeyInvalidCampaignParams, "validation_rules", "can have at most one ID; assign further rules after creating the campaign")
 	}
 	rule, err := e.firstRule(ctx, c, req.ValidationRules)
 	if err != nil {

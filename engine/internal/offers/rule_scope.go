@@ -90,7 +90,7 @@ func (p *part) scopeOfCard(one *partRule) (broken brokenRule) {
 		return broken
 	}
 	return brokenRule{refusal: coupon.OrderRules, rule: one.ValidationRule,
-		details: "The validation rule has applicable_to, and a card pays for the whole order in this version"}
+		details: "The validation rule has applicable_to, which cards do not support: they pay for the whole order"}
 }
 
 // paysNoOrder reports a card that scopeOfCard refuses.

@@ -59,10 +59,10 @@ func (e *Offers) TestValidationRule(ctx context.Context, c core.Call, id string,
 func (e *Offers) ruleSamples(ctx context.Context, c *core.Call, req *wire.ValidationRuleTest) ([]RuleSample, error) {
 	last := req.Last.Or(0)
 	if len(req.Samples)+int(min(last, wire.RuleSamplesMax)) == 0 {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "samples", "is required, or last: orders to try the rule on")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "samples", "is required unless last is set: the orders to test the rule on")
 	}
 	if last > wire.RuleSamplesMax || len(req.Samples) > wire.RuleSamplesMax {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "last", "is too large: a rule is tried on 100 orders at most")
+		return nil, core.Field(c, wire.KeyInvalidPayload, "last", "is too large: a rule can be tested on at most 100 orders")
 	}
 	samples := make([]RuleSample, len(req.Samples), len(req.Samples)+int(last))
 	for i := range req.Samples {

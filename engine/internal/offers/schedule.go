@@ -143,9 +143,9 @@ func (r *Redemption) opensAgain(p *part) string {
 	}
 	switch at, never := r.nextOpen(p, r.Now); {
 	case never:
-		return "It is not open again before it ends"
+		return "It will not be active again before it expires"
 	case at != 0:
-		return "It is open again at " + coupon.FormatInstant(at)
+		return "It is active again at " + coupon.FormatInstant(at)
 	}
 	return ""
 }

@@ -113,7 +113,7 @@ func (e *Offers) PutMetadataSchema(ctx context.Context, c core.Call, ref string,
 		return nil, err
 	}
 	if ref == "" && req.RelatedObject == "" {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "related_object", "is required: it says which objects have such metadata")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "related_object", "is required: the object type that the schema applies to")
 	}
 	if err := e.checkConsentNames(ctx, &c, req.Properties); err != nil {
 		return nil, err

@@ -30,11 +30,11 @@ func (e *Offers) CreateSegment(ctx context.Context, c core.Call, req *wire.Segme
 	var err error
 	switch {
 	case content.Type != wire.SegmentStatic && len(req.Customers) > 0:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "customers", "belongs to segments of type static; this one has a filter")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "customers", "is only for segments of type static; this one has a filter")
 	case content.Type != wire.SegmentStatic:
 		err = customerFilter(&c, req.Filter)
 	case len(req.Filter) > 0:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "filter", "belongs to segments of type auto-update or passive; this one lists its customers")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "filter", "is only for segments of type auto-update or passive; this one lists its customers")
 	default:
 		list, err = e.customersNamed(&c, req.Customers)
 	}

@@ -83,7 +83,7 @@ func jsonText(text string) []byte {
 	}
 	value, err := json.Marshal(text)
 	if err != nil {
-		panic("a text has no JSON: " + err.Error())
+		panic("encode string: " + err.Error())
 	}
 	return value
 }
@@ -107,7 +107,7 @@ func checkFilter(c *core.Call, text wire.Raw, known func(field string) bool) err
 	}
 	for _, field := range f.Fields() {
 		if !known(field) {
-			return core.Field(c, wire.KeyInvalidPayload, "filter."+field, "is no field that can be filtered by; fields of metadata are called metadata.NAME")
+			return core.Field(c, wire.KeyInvalidPayload, "filter."+field, "is not a filterable field; for metadata, use metadata.NAME")
 		}
 	}
 	return nil

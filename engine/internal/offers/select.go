@@ -68,7 +68,7 @@ func (e *Offers) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, said st
 		for _, name := range f.Fields() {
 			path, ok := s.Path(name)
 			if !ok {
-				return nil, core.Field(c, wire.KeyInvalidQueryParams, "filters."+name, "is nothing that a "+s.Object+" has"+s.Near(name))
+				return nil, core.Field(c, wire.KeyInvalidQueryParams, "filters."+name, "is not a field of "+s.Object+s.Near(name))
 			}
 			if w.paths[name] = path; isCaseless(p, path) {
 				f.Fold(name)
@@ -152,7 +152,7 @@ func SelectPage[T any](e *Offers, c *core.Call, p Page, l *Listing[T]) (*wire.Li
 	if field != "" && field != "created_at" {
 		path, ok := l.Shape.Path(field)
 		if !ok {
-			return nil, core.Field(c, wire.KeyInvalidQueryParams, "order", "names nothing that a "+l.Shape.Object+" has"+l.Shape.Near(field))
+			return nil, core.Field(c, wire.KeyInvalidQueryParams, "order", "does not refer to a field of "+l.Shape.Object+l.Shape.Near(field))
 		}
 		s.order, s.at = path, e.MemberReader(ProjectOf(c, e.core.Catalog.View()))
 	}
@@ -170,7 +170,7 @@ func SelectPage[T any](e *Offers, c *core.Call, p Page, l *Listing[T]) (*wire.Li
 	case whole:
 	case s.order != "":
 		return nil, core.Field(c, wire.KeyQueryTooLarge, "order", fmt.Sprintf(
-			"A list of up to %d objects can be ordered by %s; this one has %d: name a campaign, a customer or dates", SelectMax, field, info.Total))
+			"Only lists of up to %d objects can be sorted by %s; this one has %d. Filter by campaign, customer or date", SelectMax, field, info.Total))
 	case !s.after.IsZero():
 		batch, info, err = l.Read(s.after, selectBatch, s.descending)
 	case s.offset == 0:
@@ -218,7 +218,7 @@ func (s *selection[T]) start(e *Offers, c *core.Call, p Page) (err error) {
 	}
 	b, err := e.OpenCursor(c, s.Cursor, p.Cursor)
 	if err == nil && len(b) != 8 {
-		err = core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not one that this list gave out")
+		err = core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor returned by this list")
 	}
 	if err == nil {
 		s.offset = int64(binary.BigEndian.Uint64(b))

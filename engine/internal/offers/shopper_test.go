@@ -45,22 +45,22 @@ func TestRefusalsHaveASentenceForShoppers(t *testing.T) {
 		}
 	}
 	f("", "FIFTY", "", "")
-	f("en-GB", "FIFTY", "", "This code is valid for orders from 50.00 USD on.")
+	f("en-GB", "FIFTY", "", "This code requires a minimum order of 50.00 USD.")
 	f("fr, DE-at;q=0.8, en;q=0.5", "ABOVE", "", "Dieser Code gilt ab einem Bestellwert von 50,00 USD.")
 	f("*", "SMALL", "", "This code is not valid for this order.")
 	f("de", "OWN", "", "Kauf mehr!")
 	f("en", "REGULARS", "", "This offer is not available to you.")
 	f("en", "BOBS", "", "This code is not valid.")
 	f("en", "NONE", "", "This code is not valid.")
-	f("de", "USED", "", "Dieser Code ist aufgebraucht.")
+	f("de", "USED", "", "Dieser Code hat sein Einlöselimit erreicht.")
 	f("en", "EACH", "", "You have already used this offer.")
 	f("en", "CARD", paidBy(300), "This gift card has only 2.50 USD left.")
 
-	if behind := w.validateAll(naming("USED", "FINE"), cart[1:]).Redeemables[1]; behind.Result.Details.ShopperMessage != "Please remove the code that is not valid first." {
+	if behind := w.validateAll(naming("USED", "FINE"), cart[1:]).Redeemables[1]; behind.Result.Details.ShopperMessage != "Please remove the invalid code first." {
 		t.Errorf("%s", jsonOf(t, behind))
 	}
 	some, err := w.redeemAll(naming("USED", "FINE"), cart[1:], `"options":{"application_mode":"PARTIAL"}`)
-	if w.OK(err); some.Inapplicable[0].Result.Error.ShopperMessage != "This code has been used up." {
+	if w.OK(err); some.Inapplicable[0].Result.Error.ShopperMessage != "This code has reached its usage limit." {
 		t.Errorf("%s", jsonOf(t, some))
 	}
 }

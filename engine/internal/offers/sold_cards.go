@@ -150,8 +150,8 @@ func (s *selling) refuseGuess(guessed []int) error {
 			ends := &s.was[k]
 			if s.cards[k].Line == shard.NoLine && ends.Line != shard.NoLine && ends.Product == stays.Product && ends.Amount == stays.Amount &&
 				!bytes.Equal(wishSaid(&s.before[ends.Line]), wishSaid(&s.before[stays.Line])) && !s.namesBlank(n) {
-				return s.refuse(int(s.cards[n].Line), ".metadata."+wire.CardWishField, "is not what it was, and another gift card at this price has left the order, "+
-					"so it is not clear which one ends: take a line out by one write, and correct the others by the next")
+				return s.refuse(int(s.cards[n].Line), ".metadata."+wire.CardWishField, "has changed while another gift card at the same price was removed, so it is "+
+					"unclear which card to cancel: remove the item in one request and edit the others in the next")
 			}
 		}
 	}
@@ -248,7 +248,7 @@ func (s *selling) add() error {
 			continue
 		}
 		if units > int64(coupon.SoldCardsMax-len(s.cards)) {
-			return s.refuse(i, ".quantity", fmt.Sprintf("makes more than %d gift cards of one order: write several orders", coupon.SoldCardsMax))
+			return s.refuse(i, ".quantity", fmt.Sprintf("exceeds the limit of %d gift cards per order: split the order", coupon.SoldCardsMax))
 		}
 		card, err := s.newCard(i, &g)
 		if err != nil {
@@ -287,15 +287,15 @@ func (s *selling) newCard(i int, g *goods) (card shard.SoldCard, err error) {
 	card = shard.SoldCard{Product: g.Product.Ordinal, Campaign: m.Ordinal, Line: int64(i), Amount: cost / it.Quantity}
 	switch {
 	case s.byCard:
-		return card, s.refuse(i, "", "is a gift card, and another one has paid on the order. "+noCardForCards)
+		return card, s.refuse(i, "", "is a gift card, but the order was paid with another gift card. "+noCardForCards)
 	case m.End != 0 && m.End <= now:
 		return card, s.refuse(i, "", "is a gift card of a campaign that ended at "+coupon.FormatInstant(m.End))
 	case currency != coupon.Currency(s.sale.Currency).String():
-		return card, s.refuse(i, "", "is a gift card in "+currency+", and the order is in "+coupon.Currency(s.sale.Currency).String())
+		return card, s.refuse(i, "", "is a gift card in "+currency+", but the order is in "+coupon.Currency(s.sale.Currency).String())
 	case cost%it.Quantity != 0:
-		return card, s.refuse(i, ".amount", fmt.Sprintf("cannot be divided into %d gift cards of one amount", it.Quantity))
+		return card, s.refuse(i, ".amount", fmt.Sprintf("cannot be divided into %d gift cards of equal value", it.Quantity))
 	case card.Amount < terms.MinAmount || card.Amount > terms.MaxAmount:
-		return card, s.refuse(i, ".price", fmt.Sprintf("is %s, and this gift card is sold for %s to %s",
+		return card, s.refuse(i, ".price", fmt.Sprintf("is %s, but this gift card is sold for %s to %s",
 			wire.Money(card.Amount, currency), wire.Money(terms.MinAmount, currency), wire.Money(terms.MaxAmount, currency)))
 	}
 	wish, err := s.deliver(&card, i)
@@ -330,9 +330,9 @@ func (s *selling) deliver(card *shard.SoldCard, i int) (wire.CardWish, error) {
 	case bad != nil:
 		return wish, s.refuseWish(i, bad)
 	case wish.Email+wish.To+wish.From+wish.Message != "" && s.sale.Customer == (coupon.ID{}) && !core.Proof(&s.c.Caller).Tries:
-		return wish, core.Field(s.c, wire.KeyInvalidOrder, "customer", "is required where a gift card has a recipient or a message: they are erased with the buyer")
+		return wish, core.Field(s.c, wire.KeyInvalidOrder, "customer", "is required when a gift card has a recipient or message, so that they can be erased with the buyer")
 	case card.At > now && s.v.CountDocuments(s.p.Ordinal, catalog.DocumentTimer) >= timersMax:
-		return wish, core.Fail(s.c, wire.KeyCapacity, fmt.Sprintf("Gift cards of %d orders wait for their hour already: this one can only be delivered at once", timersMax))
+		return wish, core.Fail(s.c, wire.KeyCapacity, fmt.Sprintf("Gift card deliveries are already scheduled for %d orders: this one can only be delivered immediately", timersMax))
 	}
 	return wish, nil
 }
@@ -346,7 +346,7 @@ func (s *selling) takeBlank(card *shard.SoldCard, i int, code string) error {
 		return other.Line != shard.NoLine && slices.Equal(other.Blank, card.Blank)
 	}
 	if why == "" && (s.now.Items[i].Quantity.Or(1) != 1 || slices.ContainsFunc(s.cards, taken)) {
-		why = "is one card, and is sold once: give each card a line of its own"
+		why = "is a single card and can be sold only once: use a separate item for each card"
 	}
 	if why != "" {
 		return s.refuseWish(i, &wishError{"code", why})
@@ -358,11 +358,11 @@ func (s *selling) takeBlank(card *shard.SoldCard, i int, code string) error {
 func (e *Offers) NoBlank(v *shard.CodeView, campaign uint32) string {
 	switch {
 	case !v.Found || e.Gone(v) || v.Campaign != campaign:
-		return "is no card of the campaign that the product sells"
+		return "is not a card from the product's campaign"
 	case v.Issued != 0 || v.Balance != 0:
-		return "is a card that was sold already"
+		return "is a card that was already sold"
 	case v.Disabled:
-		return "is a card that is switched off"
+		return "is a disabled card"
 	case v.Until <= e.core.Clock.UnixMilli():
 		return "is a card that has expired"
 	}

@@ -38,11 +38,11 @@ func isOfJob(c *core.Call) bool { return core.Proof(&c.Caller).By != 0 }
 func maySell(c *core.Call, p *catalog.Project) error {
 	switch {
 	case isOfJob(c):
-		return core.Field(c, wire.KeyInvalidOrder, "past", "is required where an imported order has paid for gift cards: an import makes none")
+		return core.Field(c, wire.KeyInvalidOrder, "past", "is required for an imported order that includes gift cards: imports do not issue them")
 	case sellsFreely(c) || p.CardSalesADay > 0:
 		return nil
 	}
-	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" sells no gift cards: it takes the scope balances, or card_sales_a_day of the project")
+	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot sell gift cards without the scope balances or the project setting card_sales_a_day")
 }
 
 // countSold takes what a change of an order sells from what the caller may sell today.
@@ -70,7 +70,7 @@ func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project
 			return nil
 		}
 		if left := max(p.CardSalesADay-sold.Sum, 0); ch.sells > left {
-			return core.Fail(c, wire.KeyForbidden, fmt.Sprintf("These gift cards are worth %s, and %s are left of card_sales_a_day for today",
+			return core.Fail(c, wire.KeyForbidden, fmt.Sprintf("These gift cards total %s, but only %s of card_sales_a_day remains today",
 				wire.Money(ch.sells, p.Currency), wire.Money(left, p.Currency)))
 		}
 		sold.Sum, sold.Last = sold.Sum+ch.sells, append(sold.Last[max(0, len(sold.Last)+1-cardSalesKept):], name)
@@ -78,7 +78,7 @@ func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project
 			return OrNil(c, err)
 		}
 	}
-	return core.Fail(c, wire.KeyUnavailable, "Too many gift cards are sold with this key at once; try again")
+	return core.Fail(c, wire.KeyUnavailable, "Too many concurrent gift card sales with this key; try again")
 }
 
 // nameOfSale is the same for all attempts to make one next record of an order, of which the shard lets one through.

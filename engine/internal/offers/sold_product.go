@@ -29,7 +29,7 @@ func (e *Offers) cardOfProduct(ctx context.Context, c *core.Call, said *wire.Opt
 	m, ok := e.core.Catalog.View().CampaignByRef(c.Caller.Project, card.Campaign)
 	switch {
 	case isOfJob(c):
-		return bad("campaign", "is said of one product, and not in an import")
+		return bad("campaign", "cannot be set in an import: set it on the individual product")
 	case card.Campaign == "":
 		return bad("campaign", "is required: the campaign whose cards the product sells")
 	case !ok:
@@ -37,11 +37,11 @@ func (e *Offers) cardOfProduct(ctx context.Context, c *core.Call, said *wire.Opt
 	case m.Voucher.Type != wire.VoucherGift:
 		return bad("campaign", "has no gift cards")
 	case m.Voucher.HolderOnly:
-		return bad("campaign", "has cards for their holders only, and a card that is sold is for whoever has it")
+		return bad("campaign", "has cards restricted to their owners, which cannot be sold")
 	case card.MinAmount < 1:
 		return bad("min_amount", "must be at least 1")
 	case card.MaxAmount < card.MinAmount || card.MaxAmount > coupon.AmountMax:
-		return bad("max_amount", "must be an amount, and at least min_amount")
+		return bad("max_amount", "must be an amount of at least min_amount")
 	}
 	card.Campaign = m.ID
 	if core.Proof(&c.Caller).Tries {
@@ -89,7 +89,7 @@ func (r *Redemption) sellsCards() bool {
 }
 
 // No gift card pays on an order that sells some. A refund gives it its money back at once, whatever was spent of the others.
-const noCardForCards = "A gift card does not pay on an order that sells gift cards: sell these by an order of their own"
+const noCardForCards = "Gift cards cannot pay for an order that includes gift cards: sell them in a separate order"
 
 func (r *Redemption) takesNoCard() bool {
 	return r.listed() == nil && (r.sellsCards() || r.known.sellsCards)

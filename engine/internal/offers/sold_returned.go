@@ -167,8 +167,8 @@ func (r *GoodsReturn) knowsCards(units []int64) error {
 		}
 	}
 	if refundsCards && slices.ContainsFunc(n.cards, func(card shard.SoldCard) bool { return !card.Ended }) {
-		return core.Refused(r.C, coupon.OrderRules, "The order sells gift cards that it did not have, or not at this price, when it was redeemed on. "+
-			"Change it first, with POST /v1/orders/{id}/changes, which computes its codes anew")
+		return core.Refused(r.C, coupon.OrderRules, "The order's gift cards were added or repriced after redemption. "+
+			"First recalculate its codes with POST /v1/orders/{id}/changes")
 	}
 	return nil
 }
@@ -276,7 +276,7 @@ func (e *Offers) endWritten(ctx context.Context, c *core.Call, before, o *ShopOr
 	spent, err := e.endCards(ctx, o, ended)
 	if spent > 0 {
 		in := coupon.Currency(o.Sale.Currency)
-		notice = "Of the gift cards that end by this, " + in.Decimal(spent) + " " + in.String() + " were spent: do not refund that."
+		notice = in.Decimal(spent) + " " + in.String() + " was already spent from the canceled gift cards: do not refund that amount."
 	}
 	return notice, cardsUnknown(c, err)
 }
@@ -285,5 +285,5 @@ func cardsUnknown(c *core.Call, err error) error {
 	if err == nil {
 		return nil
 	}
-	return core.Fail(c, wire.KeyOutcomeUnknown, "It is done, and its gift cards may not have ended yet; ask again with the same key: "+err.Error())
+	return core.Fail(c, wire.KeyOutcomeUnknown, "The change was applied, but its gift cards may not be canceled yet; retry with the same key: "+err.Error())
 }

@@ -63,7 +63,7 @@ func readWish(it *wire.OrderItem) (wish wire.CardWish, bad *wishError) {
 	case mistyped != nil:
 		return wish, &wishError{"", "must be an object"}
 	case err != nil:
-		return wish, &wishError{"", "has an " + strings.TrimPrefix(err.Error(), "json: ") + ": there are email, to, from, message, language, deliver_at, channel and code"}
+		return wish, &wishError{"", "has an " + strings.TrimPrefix(err.Error(), "json: ") + "; valid fields: email, to, from, message, language, deliver_at, channel and code"}
 	}
 	return wish, nil
 }
@@ -79,10 +79,10 @@ func (e *Offers) checkWish(wish *wire.CardWish) *wishError {
 		}
 	}
 	if _, err := language.Parse(wish.Language); wish.Language != "" && err != nil {
-		return &wishError{"language", "is no language such as de or pt-BR"}
+		return &wishError{"language", "must be a language tag such as de or pt-BR"}
 	}
 	if wish.Email != "" && !IsAddress(wish.Email) {
-		return &wishError{"email", "must be one e-mail address, without a name"}
+		return &wishError{"email", "must be a single email address without a display name"}
 	}
 	if wish.Channel == "" {
 		if wish.Channel = wire.ChannelPage; wish.Email != "" {
@@ -93,9 +93,9 @@ func (e *Offers) checkWish(wish *wire.CardWish) *wishError {
 	case wish.Channel != wire.ChannelMail && wish.Channel != wire.ChannelPage && wish.Channel != wire.ChannelEvent:
 		return &wishError{"channel", "must be mail, page or event"}
 	case wish.Channel == wire.ChannelMail && wish.Email == "":
-		return &wishError{"email", "is required for a card that goes by mail"}
+		return &wishError{"email", "is required for delivery by email"}
 	case wish.Channel == wire.ChannelMail && !e.SendsMail():
-		return &wishError{"channel", "is mail, and this server has no mail server: see --mail-server. Or say page or event"}
+		return &wishError{"channel", "is mail, but no mail server is configured: set --mail-server, or use page or event"}
 	}
 	return nil
 }
@@ -124,5 +124,5 @@ func deliveryTime(said string, zone *time.Location, now int64) (int64, *wishErro
 			return max(t.UnixMilli(), 0), nil
 		}
 	}
-	return 0, &wishError{"deliver_at", "must be like 2026-12-24T18:00 by the clocks of the project, or like 2026-12-24T18:00:00+01:00"}
+	return 0, &wishError{"deliver_at", "must be like 2026-12-24T18:00 (in the project's time zone) or 2026-12-24T18:00:00+01:00"}
 }

@@ -52,7 +52,7 @@ func (r *Redemption) spreadStacks() error {
 		}
 	}
 	if len(wanted) > wire.RedeemablesMax {
-		return core.Field(r.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("has more than %d promotion tiers and vouchers with those of its stacks", wire.RedeemablesMax))
+		return core.Field(r.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("has more than %d promotion tiers and vouchers, including those in stacks", wire.RedeemablesMax))
 	}
 	r.wanted = wanted
 	return nil

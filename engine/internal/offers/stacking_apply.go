@@ -71,7 +71,7 @@ func comparePlaces(a, b *part) int { return cmp.Compare(a.place, b.place) }
 // checkCount refuses more codes than the project takes, and one that is named twice.
 func (r *Redemption) checkCount() error {
 	if most := r.rules.RedeemablesLimit; int64(len(r.Parts)) > most {
-		return core.Field(r.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project takes at most %d together", most))
+		return core.Field(r.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", most))
 	}
 	for i := range r.Parts {
 		v := &r.Parts[i].Look.View

@@ -16,7 +16,7 @@ import (
 // use that counts within a day asks for one; there are some six hundred.
 type zones struct{ known sync.Map } // name to *time.Location
 
-var errNoZone = errors.New("is no IANA time zone like Europe/Berlin")
+var errNoZone = errors.New("is not an IANA time zone such as Europe/Berlin")
 
 // Find returns a zone; the empty name is UTC. What begins with a small letter is no
 // zone, although a machine may keep such files beside its zones; and "Local" would be

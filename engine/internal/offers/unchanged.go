@@ -21,22 +21,22 @@ import (
 func (e *Offers) keepsCampaign(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) error {
 	assignments := renderAssignments(e.core.Catalog.View(), campaign)
 	fixed := func(field, details string) error {
-		return core.Field(c, wire.KeyNotSupported, field, "cannot change here: "+details)
+		return core.Field(c, wire.KeyNotSupported, field, "cannot be changed here: "+details)
 	}
 	switch on, said := req.Active.Get(); {
 	case campaign.Ordinal == noCampaign: // there is nothing to compare with
 	case req.Name != "" && req.Name != campaign.Name && !e.isBlank(campaign):
-		return fixed("name", "a campaign keeps its name, once it is no draft or has codes")
+		return fixed("name", "only a draft campaign without codes can be renamed")
 	case req.CampaignType != "" && req.CampaignType != campaign.CampaignType:
-		return fixed("campaign_type", "a campaign keeps its type")
+		return fixed("campaign_type", "the campaign type is fixed")
 	case said && on != campaign.Active:
-		return fixed("active", "switch a campaign by POST /v1/campaigns/{id}/enable and /disable")
+		return fixed("active", "use POST /v1/campaigns/{id}/enable or /disable")
 	case !keepsAssignments(assignments, req.ValidationAssignment):
-		return fixed("validation_rules_assignments", "assign a rule by POST /v1/validation-rules/{id}/assignments, and DELETE the assignment to end it")
+		return fixed("validation_rules_assignments", "assign a rule with POST /v1/validation-rules/{id}/assignments, or DELETE the assignment")
 	case len(req.Promotion) > 0 && !e.keepsTiers(campaign, req.Promotion):
-		return fixed("promotion", "change a tier by PUT /v1/promotions/tiers/{id}")
+		return fixed("promotion", "update a tier with PUT /v1/promotions/tiers/{id}")
 	case req.ReferralProgram != nil && !has(ReferralShown(campaign), req.ReferralProgram):
-		return fixed("referral_program", "a campaign keeps its referral program")
+		return fixed("referral_program", "the referral program is fixed when the campaign is created")
 	}
 	return nil
 }
@@ -88,7 +88,7 @@ func keepsRule(now, said *wire.Assignments) bool {
 // is the code as it is shown.
 func keepsVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate) error {
 	fixed := func(field, details string) error {
-		return core.Field(c, wire.KeyNotSupported, field, "cannot change here: "+details)
+		return core.Field(c, wire.KeyNotSupported, field, "cannot be changed here: "+details)
 	}
 	amount, left, points, currency := wire.Opt[int64]{}, wire.Opt[int64]{}, wire.Opt[int64]{}, ""
 	if now.Gift != nil {
@@ -97,30 +97,30 @@ func keepsVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Voucher, code 
 	if now.LoyaltyCard != nil {
 		points = now.LoyaltyCard.Points
 	}
-	const balance = "change a balance by POST /v1/vouchers/{code}/balance"
+	const balance = "adjust a balance with POST /v1/vouchers/{code}/balance"
 	forHolder, saysHolder := req.HolderOnly.Get()
 	switch {
 	case saysHolder && !forHolder && now.HolderOnly && code.Mask&shard.SpecHolderOnly == 0:
-		return fixed("holder_only", "the campaign says so of all its codes")
+		return fixed("holder_only", "it is inherited from the campaign")
 	case req.Code != "" && !sameCode(rules, req.Code, now.Code):
-		return fixed("code", "a code keeps its text")
+		return fixed("code", "a code cannot be renamed")
 	case req.Type != "" && req.Type != now.Type:
-		return fixed("type", "a code keeps its type")
+		return fixed("type", "the voucher type is fixed")
 	case req.IsReferralCode.Or(now.IsReferralCode) != now.IsReferralCode, req.ReferrerID != "" && req.ReferrerID != now.ReferrerID:
-		return fixed("referrer_id", "whether a code refers follows from its campaign, and its referrer is its holder")
+		return fixed("referrer_id", "the campaign determines whether this is a referral code, and the referrer is the code's owner")
 	case req.Gift != nil && req.Gift.Amount.Set && req.Gift.Amount != amount:
 		return fixed("gift.amount", balance)
 	case req.Gift != nil && req.Gift.Balance.Set && req.Gift.Balance != left &&
 		req.Gift.Balance.Value != req.Gift.Amount.Or(0)-req.Gift.SubtractedAmount.Or(0): // else the card was used since
 		return fixed("gift.balance", balance)
 	case req.Gift != nil && req.Gift.Currency != "" && req.Gift.Currency != currency:
-		return fixed("gift.currency", "a card keeps its currency")
+		return fixed("gift.currency", "a card's currency is fixed")
 	case req.LoyaltyCard != nil && req.LoyaltyCard.Points.Set && req.LoyaltyCard.Points != points:
 		return fixed("loyalty_card.points", balance)
 	case !keepsRule(now.ValidationAssignment, req.ValidationAssignment):
-		return fixed("validation_rules_assignments", "the code does not have this rule now. Write its id into validation_rules")
+		return fixed("validation_rules_assignments", "the rule is not assigned to this code. Add its ID to validation_rules")
 	case req.LoyaltyCard != nil && req.LoyaltyCard.ExpirationRules.IsSet():
-		return fixed("loyalty_card.expiration_rules", "when points end the program says")
+		return fixed("loyalty_card.expiration_rules", "point expiration is set by the loyalty program")
 	}
 	return nil
 }

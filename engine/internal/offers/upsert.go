@@ -55,7 +55,7 @@ func (e *Offers) UpsertDocument(ctx context.Context, c *core.Call, k core.Docume
 		}
 		return d, err
 	}
-	return nil, core.Fail(c, wire.KeyUnavailable, "The "+k.Name+" kept changing under the request; try again")
+	return nil, core.Fail(c, wire.KeyUnavailable, "The "+k.Name+" was modified concurrently; try again")
 }
 
 // find returns what is to be changed, nil for what is to be created.

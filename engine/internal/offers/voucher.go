@@ -126,7 +126,7 @@ func (e *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardG
 			return reply, nil
 		}
 	}
-	return shard.Reply{}, core.Fail(c, wire.KeyUnavailable, "The campaign kept changing under the request; try again")
+	return shard.Reply{}, core.Fail(c, wire.KeyUnavailable, "The campaign was modified concurrently; try again")
 }
 
 // ProposeOnce proposes a change. When the shard answers coupon.Stale, the catalog that it

@@ -29,7 +29,7 @@ func (e *Offers) UpdateVoucher(ctx context.Context, c core.Call, ref string, req
 			return out, err
 		}
 	}
-	return nil, core.Fail(&c, wire.KeyUnavailable, "The voucher kept changing under the request; try again")
+	return nil, core.Fail(&c, wire.KeyUnavailable, "The voucher was modified concurrently; try again")
 }
 
 // updateVoucher tries once.
@@ -275,10 +275,10 @@ func (e *Offers) DeleteVoucher(ctx context.Context, c core.Call, ref string) err
 	}
 	e.noteDeletedCard(ctx, &c, &l.View)
 	if err := e.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, e.TermsOf(e.core.Catalog.View(), ProjectOf(&c, e.core.Catalog.View()), l.View.Code)); err != nil {
-		return core.Fail(&c, wire.KeyOutcomeUnknown, "The voucher is deleted, and its rule would be that of a new one with its text; ask again")
+		return core.Fail(&c, wire.KeyOutcomeUnknown, "The voucher was deleted, but its rule assignment was not removed yet; retry the request")
 	}
 	if err := e.releaseReserved(ctx, &c, r.Group, 0, l.View.Slot, l.View.Ordinal); err != nil {
-		return core.Fail(&c, wire.KeyOutcomeUnknown, "The voucher is deleted, and sessions still have it; ask again")
+		return core.Fail(&c, wire.KeyOutcomeUnknown, "The voucher was deleted, but its reservations were not released yet; retry the request")
 	}
 	return nil
 }

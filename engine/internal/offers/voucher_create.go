@@ -247,7 +247,7 @@ func (e *Offers) voucherAt(c *core.Call, g *core.ShardGroup, slot uint16, ordina
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: slot, Ordinal: ordinal}, &l)
 	if !l.View.Found {
-		return nil, core.Fail(c, wire.KeyInternalError, "the voucher is not there")
+		return nil, core.Fail(c, wire.KeyInternalError, "the voucher does not exist")
 	}
 	out := e.showVoucher(e.core.Catalog.View(), &l.View)
 	if out.HolderID != "" { // the many without one are spared the views

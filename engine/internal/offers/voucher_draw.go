@@ -134,7 +134,7 @@ func (n *creation) draw(ctx context.Context) (out *wire.Voucher, err error) {
 		return true, err
 	})
 	if err == nil && !found {
-		err = core.Field(n.c, wire.KeyInvalidCodeConfig, "code_config", "The pattern has hardly a free code left")
+		err = core.Field(n.c, wire.KeyInvalidCodeConfig, "code_config", "The code pattern is nearly exhausted")
 	}
 	return out, err
 }

@@ -43,7 +43,7 @@ func (e *Offers) findPerson(c *core.Call, p *catalog.Project, who wire.Person, f
 		who.ID = ""
 	}
 	if who == (wire.Person{}) {
-		return found, core.Field(c, wire.KeyInvalidCustomer, field, "names nobody: give a source_id, an email or a phone")
+		return found, core.Field(c, wire.KeyInvalidCustomer, field, "does not identify a customer: provide a source_id, email or phone")
 	}
 	found, err = e.IdentifyCustomer(c, p, who.Customer())
 	switch {
@@ -52,7 +52,7 @@ func (e *Offers) findPerson(c *core.Call, p *catalog.Project, who wire.Person, f
 	case found.Missing != nil:
 		return found, found.Missing
 	case found.nameless:
-		return found, core.Field(c, wire.KeyInvalidCustomer, field, "has no source_id, email or phone by which a customer can be known")
+		return found, core.Field(c, wire.KeyInvalidCustomer, field, "has no source_id, email or phone to identify a customer")
 	case found.ID != (coupon.ID{}):
 		found.Said = nil // there is nothing new to write down
 	}
@@ -69,7 +69,7 @@ func (e *Offers) resolvePerson(ctx context.Context, c *core.Call, p *catalog.Pro
 }
 
 // UsedIsOfCodes refuses earlier uses where many codes are made alike.
-const UsedIsOfCodes = "says that codes were used before: that is said of each code"
+const UsedIsOfCodes = "can only be set on individual codes, because it records past usage"
 
 // cardSaid is what a request says of a card: what it was given first, and what is left.
 type cardSaid struct {
@@ -90,7 +90,7 @@ func cardOf(c *core.Call, amount, balance, spent wire.Opt[int64], key, amountFie
 		card.first = card.left + spent.Value
 	}
 	if card.said && (card.left < 0 || card.left > card.first) {
-		return card, core.Field(c, key, balanceField, fmt.Sprintf("would be %d of %d: say in %s all that the card was ever given", card.left, card.first, amountField))
+		return card, core.Field(c, key, balanceField, fmt.Sprintf("would be %d of %d: set %s to the total ever loaded onto the card", card.left, card.first, amountField))
 	}
 	return card, nil
 }
@@ -157,18 +157,18 @@ func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate
 	}
 	switch {
 	case named > uses:
-		return refuse("redemption.redeemed_by", "names %d uses of %d", named, uses)
+		return refuse("redemption.redeemed_by", "lists %d uses, but the total is %d", named, uses)
 	case uses > coupon.IntMax:
 		return refuse("redemption.redeemed_quantity", "must be at most %d", int64(coupon.IntMax))
 	case len(by) > coupon.CarriedCustomersMax:
 		return refuse("redemption.redeemed_by", "has more than %d customers", coupon.CarriedCustomersMax)
 	case sp.Opening == nil && VoucherKind(campaign, w) != wire.VoucherDiscount:
-		return refuse("gift.balance", "is missing: the card was used %s, and nobody says what is left of it", times(uses))
+		return refuse("gift.balance", "is missing: the card was used %s, so its remaining balance is unknown", times(uses))
 	case sp.Mask&shard.SpecLimit == 0 && limit != shard.Unlimited && uses > limit:
-		return refuse("redemption.quantity", "is missing: the code was used %s, and one that says no limit can be used %s; write null for no limit", times(uses), times(limit))
+		return refuse("redemption.quantity", "is missing: the code was used %s, but by default it can be used %s; write null for no limit", times(uses), times(limit))
 	case perCustomer > 0 && r.RedeemedBy == nil:
-		return refuse("redemption.redeemed_by", "is missing: each customer can use the code %s, and those who used it could do so again. "+
-			"Say who they are, or accept the loss with an empty list, in a file with --drop 'Redeemed By'", times(perCustomer))
+		return refuse("redemption.redeemed_by", "is missing: each customer can use the code %s, so past users could use "+
+			"it again. List them, or accept this with an empty list (for a file, --drop 'Redeemed By')", times(perCustomer))
 	}
 	return usesSaid{uses, by, perCustomer}, nil
 }
@@ -219,11 +219,11 @@ func usesAtFirst(v *wire.Voucher, copied string) []string {
 	used := v.Redemption.RedeemedQuantity
 	switch limit, limited := v.Redemption.Quantity.Get(); {
 	case copied != "":
-		return []string{"The code is a copy of " + copied + " and begins with no use."}
+		return []string{"The code is a copy of " + copied + " and starts unused."}
 	case used == 0 || limited && used >= limit: // closedNotices has it
 		return nil
 	default:
-		return []string{"The code was used " + times(used) + " from the start, as redemption.redeemed_quantity says. Leave that out for a new code."}
+		return []string{"The code starts as already used " + times(used) + ", as set in redemption.redeemed_quantity. Omit that field for an unused code."}
 	}
 }
 

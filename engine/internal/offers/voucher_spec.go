@@ -76,15 +76,15 @@ func setBytes(sp *shard.Spec, w *wire.VoucherCreate, category string) {
 func (e *Offers) compileValue(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
 	kind := VoucherKind(campaign, w)
 	if campaign != nil && kind != campaign.Voucher.Type {
-		return core.Field(c, wire.KeyInvalidVoucher, "type", "is not that of the campaign, which issues "+campaign.Voucher.Type)
+		return core.Field(c, wire.KeyInvalidVoucher, "type", "does not match the campaign, which issues "+campaign.Voucher.Type)
 	}
 	switch {
 	case w.Gift != nil && kind != wire.VoucherGift:
-		return core.Field(c, wire.KeyInvalidVoucher, "gift", "does not belong to a "+kind)
+		return core.Field(c, wire.KeyInvalidVoucher, "gift", "is not allowed for a "+kind)
 	case w.LoyaltyCard != nil && kind != wire.VoucherLoyalty:
-		return core.Field(c, wire.KeyInvalidVoucher, "loyalty_card", "does not belong to a "+kind)
+		return core.Field(c, wire.KeyInvalidVoucher, "loyalty_card", "is not allowed for a "+kind)
 	case w.Discount != nil && kind != wire.VoucherDiscount:
-		return core.Field(c, wire.KeyInvalidVoucher, "discount", "does not belong to a "+kind)
+		return core.Field(c, wire.KeyInvalidVoucher, "discount", "is not allowed for a "+kind)
 	case kind == wire.VoucherGift:
 		return e.compileGift(c, p, campaign, w, sp)
 	case kind == wire.VoucherLoyalty:
@@ -97,7 +97,7 @@ func (e *Offers) compileValue(c *core.Call, p *catalog.Project, campaign *catalo
 		sp.Mask |= shard.SpecDiscount
 		sp.Discount = b
 	case campaign == nil:
-		return core.Field(c, wire.KeyInvalidVoucher, "discount", "is required for a discount voucher without a campaign. Say what the code takes off, or name the campaign that does")
+		return core.Field(c, wire.KeyInvalidVoucher, "discount", "is required for a discount voucher without a campaign. Specify a discount or a campaign")
 	}
 	return nil
 }
@@ -141,10 +141,10 @@ func (e *Offers) compileGift(c *core.Call, p *catalog.Project, campaign *catalog
 	}
 	cur, err := coupon.ParseCurrency(currency)
 	if err != nil {
-		return core.Field(c, wire.KeyInvalidGift, "gift.currency", "is no currency of ISO 4217")
+		return core.Field(c, wire.KeyInvalidGift, "gift.currency", "is not an ISO 4217 currency code")
 	}
 	if err := coupon.CheckAmount(card.first); err != nil {
-		return core.Field(c, wire.KeyInvalidGift, "gift.amount", "is outside what an amount may be")
+		return core.Field(c, wire.KeyInvalidGift, "gift.amount", "is outside the allowed range for amounts")
 	}
 	card.opens = card.opens || g.Origin == wire.OriginBrought
 	card.fill(sp, cur.Numeric())
@@ -208,5 +208,5 @@ func (e *Offers) findHolder(c *core.Call, p *catalog.Project, ref string) (Custo
 }
 
 func foreignHolder(c *core.Call, ref string) error {
-	return core.Field(c, wire.KeyInvalidCustomer, "holder_id", "is "+ref+", an id of another server: name the holder by source_id, email or phone")
+	return core.Field(c, wire.KeyInvalidCustomer, "holder_id", "is "+ref+", an ID from another server: identify the owner by source_id, email or phone")
 }

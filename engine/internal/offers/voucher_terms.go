@@ -25,7 +25,7 @@ const decisive = shard.Terms | shard.SpecFrom | shard.SpecUntil | shard.SpecHold
 func (e *Offers) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate, q *shard.Update) error {
 	if d := req.Discount; d != nil {
 		if now.Type != wire.VoucherDiscount && !has(now.Discount, d) {
-			return core.Field(c, wire.KeyInvalidVoucher, "discount", "does not belong to a "+now.Type)
+			return core.Field(c, wire.KeyInvalidVoucher, "discount", "is not allowed for a "+now.Type)
 		}
 		b, err := e.patchDiscount(c, now.Discount, d, "", wire.KeyInvalidVoucher)
 		if err != nil {
@@ -53,7 +53,7 @@ func EditLimits(c *core.Call, key, path string, quantity, each wire.Opt[int64], 
 	if n := w.Quantity; n.Set && (n.Null != quantity.Null || n.Value != quantity.Value) {
 		limit = wire.Some(n.Or(shard.Unlimited))
 		if !n.Null && n.Value < 1 {
-			return limit, perCustomer, core.Field(c, key, path+"redemption.quantity", "must be at least 1, or null for no limit; disable ends all uses")
+			return limit, perCustomer, core.Field(c, key, path+"redemption.quantity", "must be at least 1, or null for no limit; to block all uses, disable the code")
 		}
 	}
 	switch n := w.PerCustomer; {
@@ -158,8 +158,8 @@ func changesNothing(now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUp
 
 // outdated refuses a copy that is older than the object.
 func outdated(c *core.Call, kind string, changed wire.Time) error {
-	return core.Field(c, wire.KeyOutdatedCopy, "updated_at", "is older than the last change of the "+kind+", at "+changed.String()+
-		". Read it again and change that, or send only the fields that are to change")
+	return core.Field(c, wire.KeyOutdatedCopy, "updated_at", "is older than the last change to the "+kind+", at "+changed.String()+
+		". Fetch it again, or send only the fields to change")
 }
 
 // noticesOf says what the new limits of a code mean for what was redeemed before.
@@ -168,7 +168,7 @@ func noticesOf(changed shard.SpecMask, now *wire.Voucher) (out []string) {
 		out = append(out, usedUp(now)...)
 	}
 	if _, limited := now.Redemption.PerCustomer.Get(); limited && changed&shard.SpecPerCustomer != 0 && now.Redemption.RedeemedQuantity > 0 {
-		out = append(out, "Uses from before the code had a limit for each customer do not count for it.")
+		out = append(out, "Earlier uses of the code do not count toward the new per-customer limit.")
 	}
 	return out
 }
@@ -177,7 +177,7 @@ func noticesOf(changed shard.SpecMask, now *wire.Voucher) (out []string) {
 func usedUp(now *wire.Voucher) []string {
 	used := now.Redemption.RedeemedQuantity
 	if limit, limited := now.Redemption.Quantity.Get(); limited && used >= limit {
-		return []string{fmt.Sprintf("The code was redeemed %s and may be %s: it cannot be redeemed any more.", times(used), times(limit))}
+		return []string{fmt.Sprintf("The code was redeemed %s and can be redeemed only %s: it has no uses left.", times(used), times(limit))}
 	}
 	return nil
 }

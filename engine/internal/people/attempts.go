@@ -60,7 +60,7 @@ func newAttempts(reg prometheus.Registerer) *attempts {
 		unauthorized: counter("unauthorized_total", "Unauthorized requests: their credentials were missing or not valid."),
 		forbidden:    counter("forbidden_total", "Forbidden requests: the role of their key does not allow them."),
 		unknownCodes: counter("unknown_codes_total",
-			"Unknown codes that were asked for: to redeem, validate, explain or read it, each item of a batch for itself."),
+			"Unknown codes in redeem, validate, explain and read requests; batch items count individually."),
 	}
 }
 
@@ -100,13 +100,13 @@ func (a *attempt) take() (count uint64, most string) {
 // say tells the log what was counted. An empty name is a request that had no app id.
 func (a *attempts) say(log *slog.Logger) {
 	if n, by := a.unauthorized.take(); n > 0 {
-		log.Warn("requests without valid credentials were refused", "count", n, "app_ids", by)
+		log.Warn("rejected requests without valid credentials", "count", n, "app_ids", by)
 	}
 	if n, by := a.forbidden.take(); n > 0 {
-		log.Warn("requests were refused that the role of their key does not allow", "count", n, "keys", by)
+		log.Warn("rejected requests not allowed for the key's role", "count", n, "keys", by)
 	}
 	if n, by := a.unknownCodes.take(); n > 0 {
-		log.Info("codes were asked for that do not exist", "count", n, "keys", by)
+		log.Info("received requests for unknown codes", "count", n, "keys", by)
 	}
 }
 

@@ -36,7 +36,7 @@ func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 	}
 	before, err := strconv.ParseUint("0"+q.Cursor, 10, 64)
 	if err != nil {
-		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "cursor", "is none that an answer had")
+		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor from a previous response")
 	}
 	own := c.Caller.Staff != 0 && !c.Caller.Staff.May(staff.Audit, staff.Read)
 	me, limit := e.core.Actor(&c), offers.SizeOf(offers.Page{Limit: q.Limit})

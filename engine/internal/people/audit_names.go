@@ -74,7 +74,7 @@ func (e *People) whyChanged(r *catalog.Record) (why []wire.AuditChange) {
 	}
 	cause, reason, err := e.offers.WhyChanged(said.Of)
 	if err != nil { // the entry is right without it
-		e.core.Log.Warn("the audit log cannot say why a balance was changed", "error", err)
+		e.core.Log.Warn("failed to read the reason for a balance change in the audit log", "error", err)
 	}
 	for _, one := range [...][2]string{{"cause", cause}, {"reason", reason}} {
 		if text, err := json.Marshal(one[1]); err == nil && one[1] != "" {

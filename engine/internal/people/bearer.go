@@ -39,7 +39,7 @@ const (
 func (e *People) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
 	caller, ok := e.Authenticate(appID, token)
 	if !ok {
-		return wire.OAuthToken{}, core.Fail((&core.Call{}), wire.KeyUnauthorized, "")
+		return wire.OAuthToken{}, core.Fail((&core.Call{}), wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
 	}
 	if err := e.core.Allow(&core.Call{Caller: caller}, core.RoleViewer); err != nil {
 		return wire.OAuthToken{}, err
@@ -144,6 +144,6 @@ func (e *People) ChangeSigningKey(ctx context.Context) error {
 	if err := e.core.SignAnew(ctx, 0); err != nil {
 		return core.CatalogError(&c, err)
 	}
-	e.core.Log.Info("bearer tokens are signed with a new key; those before it have ended")
+	e.core.Log.Info("bearer token signing key rotated; earlier tokens are revoked")
 	return nil
 }

@@ -36,7 +36,7 @@ func (e *People) RevokeToken(ctx context.Context, c core.Call, token string) err
 	}
 	if b == nil {
 		if _, opens := e.AuthenticateBearer([]byte(token)); opens {
-			return core.Field(&c, wire.KeyForbidden, "access_token", "is of another key, which alone can revoke it")
+			return core.Field(&c, wire.KeyForbidden, "access_token", "can only be revoked by the key that it was issued to")
 		}
 		return nil
 	}

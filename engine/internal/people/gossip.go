@@ -85,7 +85,7 @@ func (e *People) sendGossip(ctx context.Context) {
 	}
 	text, err := json.Marshal(all)
 	if err != nil {
-		e.core.Log.Error("who guesses is not told to other nodes", "error", err)
+		e.core.Log.Error("failed to share brute-force state with other nodes", "error", err)
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, gossipWait)
@@ -97,7 +97,7 @@ func (e *People) sendGossip(ctx context.Context) {
 		}
 		asked.Go(func() {
 			if _, err := e.core.Host.Ask(ctx, node, core.AskGossip, append([]byte(nil), text...)); err != nil {
-				e.core.Log.Debug("a node does not know who guesses here", "node", node, "error", err)
+				e.core.Log.Debug("failed to send brute-force state to a node", "node", node, "error", err)
 			}
 		})
 	}
@@ -108,7 +108,7 @@ func (e *People) sendGossip(ctx context.Context) {
 func (e *People) HearGossip(_ context.Context, _ string, text []byte) ([]byte, error) {
 	var all []gossipAct
 	if err := json.Unmarshal(text, &all); err != nil {
-		return nil, fmt.Errorf("who guesses: %w", err)
+		return nil, fmt.Errorf("brute-force state: %w", err)
 	}
 	if e.node.Nodes == nil || !e.node.Nodes.Open.Load() {
 		return nil, nil // it is starting

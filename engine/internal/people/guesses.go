@@ -80,12 +80,12 @@ func newGuesses(reg prometheus.Registerer, log *slog.Logger, now func() int64) *
 		return c
 	}
 	g := &guesses{log: log, now: now, guessers: map[core.GuesserKey]*guesser{}, keys: map[uint32]*keyGuesses{},
-		wrong:   counter("wrong_guesses_total", "Wrong guesses: codes that public keys asked for and that were refused without a reason."),
-		refused: counter("guessers_refused_total", "Requests with public keys that were refused because their network or customer had guessed too often."),
-		alarms:  counter("guess_alarms_total", "Alarms because very many wrong guesses came through one public key."),
+		wrong:   counter("wrong_guesses_total", "Wrong guesses: codes tried with public keys and declined without a reason."),
+		refused: counter("guessers_refused_total", "Requests with public keys blocked by brute-force protection."),
+		alarms:  counter("guess_alarms_total", "Alarms raised for a high rate of wrong guesses through one public key."),
 	}
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "scrip_engine_guessers_stopped",
-		Help: "Networks and customers that are stopped now because they have guessed too often."}, g.stoppedNow))
+		Help: "Networks and customers currently blocked by brute-force protection."}, g.stoppedNow))
 	return g
 }
 
@@ -117,7 +117,7 @@ func (g *guesses) admit(c *core.Call) error {
 		return nil
 	}
 	g.refused.Inc()
-	return tooManyFor(c, left, "Too many codes were tried that cannot be applied")
+	return tooManyFor(c, left, "Too many attempts with invalid codes")
 }
 
 // tooManyFor refuses for some milliseconds.
@@ -144,10 +144,10 @@ func (g *guesses) note(c *core.Call, keyID string, code uint64) {
 	}
 	if alarm {
 		g.alarms.Inc()
-		g.log.Warn("very many codes that cannot be applied were tried through a public key", "key", keyID, "more_than", keyGuessesMax, "within", guessesWithin)
+		g.log.Warn("high rate of invalid codes through a public key", "key", keyID, "more_than", keyGuessesMax, "within", guessesWithin)
 	}
 	if stops {
-		g.log.Warn("a guesser of codes is stopped", "key", keyID, "network", core.AsShopper(c).Guesser.Network, "for", guesserStopped)
+		g.log.Warn("client blocked for guessing codes", "key", keyID, "network", core.AsShopper(c).Guesser.Network, "for", guesserStopped)
 	}
 }
 

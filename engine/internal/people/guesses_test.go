@@ -33,7 +33,7 @@ func TestGuessersAreBounded(t *testing.T) {
 	if g.admit(from(0)) == nil {
 		t.Error("one who is stopped was forgotten for the sake of others")
 	}
-	if n := strings.Count(said.String(), "very many codes"); n != 1 {
+	if n := strings.Count(said.String(), "high rate of invalid codes"); n != 1 {
 		t.Errorf("%d alarms for one key: %s", n, said.String())
 	}
 }

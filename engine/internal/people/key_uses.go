@@ -67,7 +67,7 @@ func (e *People) writeKeyUses(ctx context.Context) {
 		case <-t.C:
 		}
 		if err := e.storeKeyUses(ctx); err != nil && ctx.Err() == nil {
-			e.core.Log.Info("when keys were used is written later", "error", err)
+			e.core.Log.Info("failed to store key usage times; retrying later", "error", err)
 		}
 	}
 }

@@ -73,10 +73,10 @@ func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCre
 // mayMakeKey refuses a key that would open nothing.
 func (e *People) mayMakeKey(c *core.Call, req *wire.APIKeyCreate) error {
 	if on, said := req.Active.Get(); said && !on {
-		return core.Field(c, wire.KeyNotSupported, "active", "A key is made active; revoke it to end it")
+		return core.Field(c, wire.KeyNotSupported, "active", "New keys are always active; revoke a key to disable it")
 	}
 	if strings.ContainsFunc(req.Name, unicode.IsControl) {
-		return core.Field(c, wire.KeyInvalidPayload, "name", "must not have control characters: it is shown on terminals")
+		return core.Field(c, wire.KeyInvalidPayload, "name", "must not contain control characters")
 	}
 	if req.ExpiresAt != 0 && int64(req.ExpiresAt) <= e.core.DayOf(e.core.Catalog.View()) {
 		return core.Field(c, wire.KeyInvalidPayload, "expires_at", "must be in the future")
@@ -84,17 +84,17 @@ func (e *People) mayMakeKey(c *core.Call, req *wire.APIKeyCreate) error {
 	for i, scope := range wire.Elements(req.Scopes) {
 		a, _, err := staff.ParseScope(scope)
 		if err == nil && !limitsOf(&catalog.Key{Role: req.Role, Scopes: []string{scope}}).May(a, staff.Own) {
-			err = fmt.Errorf("a key with the role %s may do nothing in %s", req.Role, a)
+			err = fmt.Errorf("a key with the role %s has no permissions in %s", req.Role, a)
 		}
 		if err != nil {
 			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("scopes[%d]", i), err.Error())
 		}
 	}
 	if req.Role == core.RoleManagement && (len(wire.Elements(req.Scopes)) > 0 || !e.governs(e.core.Catalog.View(), &c.Caller) || offers.ProjectOf(c, e.core.Catalog.View()).Name != offers.DefaultProject) {
-		return core.Field(c, wire.KeyInvalidPayload, "role", "MANAGEMENT is for keys of the project "+offers.DefaultProject+", without scopes")
+		return core.Field(c, wire.KeyInvalidPayload, "role", "MANAGEMENT is only for keys of the project "+offers.DefaultProject+", without scopes")
 	}
 	if req.Role == core.RoleClient && len(wire.Elements(req.Scopes))+len(wire.Elements(req.Networks)) > 0 {
-		return core.Field(c, wire.KeyInvalidPayload, "role", "CLIENT has no scopes and networks: PUT /v1/project says what public keys may do, and where")
+		return core.Field(c, wire.KeyInvalidPayload, "role", "CLIENT keys cannot have scopes or networks: configure public keys with PUT /v1/project")
 	}
 	return nil
 }
@@ -109,11 +109,11 @@ func networksOf(c *core.Call, texts []string) (networks []string, err error) {
 		field := fmt.Sprintf("networks[%d]", i)
 		switch {
 		case err != nil:
-			return nil, core.Field(c, wire.KeyInvalidPayload, field, "must be a network as 192.0.2.0/24, or an address")
+			return nil, core.Field(c, wire.KeyInvalidPayload, field, "must be an IP address or a network such as 192.0.2.0/24")
 		case network.Addr().Is4In6():
 			return nil, core.Field(c, wire.KeyInvalidPayload, field, "must be written as IPv4")
 		case network != network.Masked():
-			return nil, core.Field(c, wire.KeyInvalidPayload, field, "names an address within a network: say "+network.Masked().String()+" or "+network.Addr().String())
+			return nil, core.Field(c, wire.KeyInvalidPayload, field, "has host bits set: use "+network.Masked().String()+" or "+network.Addr().String())
 		}
 		networks = append(networks, network.String())
 	}

@@ -72,7 +72,7 @@ func (e *People) PutMailText(ctx context.Context, c core.Call, ref string, req *
 		return nil, core.Fail(&c, wire.KeyNotFound, err.Error())
 	}
 	if parsed, err := language.Parse(tag); err != nil || parsed.String() != tag {
-		return nil, core.Fail(&c, wire.KeyNotFound, "Behind the point is no language such as de or pt-BR")
+		return nil, core.Fail(&c, wire.KeyNotFound, "The suffix after the dot must be a language tag such as de or pt-BR")
 	}
 	text := mails.Text{Subject: req.Subject, Body: strings.ReplaceAll(req.Body, "\r\n", "\n")}
 	if part, err := kind.Check(text); err != nil {

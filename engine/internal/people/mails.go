@@ -84,7 +84,7 @@ func (e *People) PublicAddress(path string) string {
 // this node; or the page of mails says why not. Whoever calls it for strangers bounds how often.
 func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	if !e.SendsMail() {
-		return core.Fail(c, wire.KeyNotSupported, "This server has no mail server: see --mail-server")
+		return core.Fail(c, wire.KeyNotSupported, "No mail server is configured: set --mail-server")
 	}
 	kind, err := mails.Find(m.Template)
 	if err != nil {
@@ -95,7 +95,7 @@ func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	}
 	v, now := e.core.Catalog.View(), e.core.Clock.UnixMilli()
 	if v.CountDocuments(c.Caller.Project, catalog.DocumentMail) >= mailsMax {
-		return core.Fail(c, wire.KeyCapacity, "Too many mails wait to be sent: is the mail server in order?")
+		return core.Fail(c, wire.KeyCapacity, "The email queue is full: check the mail server")
 	}
 	asked := core.Call{Languages: m.Languages}
 	body := mailBody{To: m.To, Template: m.Template, Language: e.mailLanguage(v, c.Caller.Project, kind, offers.Languages(&asked)),

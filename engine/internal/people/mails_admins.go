@@ -17,7 +17,7 @@ func (e *People) TellAdmins(ctx context.Context, template, page string, values m
 	values["link"] = e.PublicAddress(page)
 	for _, m := range e.Admins() {
 		if err := e.mailMember(ctx, &c, &m, Mail{Template: template, Values: values}); err != nil {
-			e.core.WarnSeldom("mails-tell", "an admin gets no mail", "member", m.ID, "error", err)
+			e.core.WarnSeldom("mails-tell", "failed to queue an email to an admin", "member", m.ID, "error", err)
 		}
 	}
 }

@@ -133,10 +133,10 @@ func (e *People) sendDue(ctx context.Context, p *catalog.Project, free chan stru
 			e.forgetMail(d)
 			continue
 		case body.Until <= now:
-			e.giveUpMail(d, *body, "It is of no use any more. "+body.Error)
+			e.giveUpMail(d, *body, "Expired before delivery. "+body.Error)
 			continue
 		case by == nil:
-			e.core.WarnSeldom("mails-no-server", "mails wait, and this node has no mail server: give all nodes the same settings")
+			e.core.WarnSeldom("mails-no-server", "emails are queued but this node has no mail server: use the same settings on all nodes")
 			continue
 		}
 		select {
@@ -196,7 +196,7 @@ func (e *People) sendMail(ctx context.Context, by Mailer, d *catalog.Document, b
 		return
 	}
 	e.mailQueue.total.WithLabelValues("failed").Inc()
-	e.core.WarnSeldom("mails-failed", "a mail is not sent yet", "mail", d.ID, "tries", body.Tries, "error", said)
+	e.core.WarnSeldom("mails-failed", "failed to send an email; retrying", "mail", d.ID, "tries", body.Tries, "error", said)
 	body.Error, body.Next = core.SendError(said), min(e.core.Clock.UnixMilli()+core.SendPause(body.Tries).Milliseconds(), body.Until)
 	e.putMail(context.WithoutCancel(ctx), d, &body)
 }
@@ -204,7 +204,7 @@ func (e *People) sendMail(ctx context.Context, by Mailer, d *catalog.Document, b
 // giveUpMail reports an undeliverable email and closes it.
 func (e *People) giveUpMail(d *catalog.Document, body mailBody, why string) {
 	e.mailQueue.total.WithLabelValues("given_up").Inc()
-	e.core.WarnSeldom("mails-given-up", "a mail was given up", "mail", d.ID, "template", body.Template, "tries", body.Tries, "error", why)
+	e.core.WarnSeldom("mails-given-up", "email delivery abandoned", "mail", d.ID, "template", body.Template, "tries", body.Tries, "error", why)
 	e.closeMail(d, body, why)
 }
 
@@ -223,7 +223,7 @@ func (e *People) putMail(ctx context.Context, d *catalog.Document, body *mailBod
 		err = e.core.ChangeSent(ctx, &catalog.PutDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Basis: d.Version, Body: text})
 	}
 	if err != nil {
-		e.core.WarnSeldom("mails-write", "a mail could not be changed in the queue", "mail", d.ID, "error", err)
+		e.core.WarnSeldom("mails-write", "failed to update a queued email", "mail", d.ID, "error", err)
 		return nil, false
 	}
 	mine := e.core.Catalog.View().Document(d.Ordinal)
@@ -234,7 +234,7 @@ func (e *People) putMail(ctx context.Context, d *catalog.Document, body *mailBod
 func (e *People) forgetMail(d *catalog.Document) {
 	err := e.core.ChangeSent(context.Background(), &catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal})
 	if err != nil && e.core.Catalog.View().Document(d.Ordinal) != nil {
-		e.core.WarnSeldom("mails-write", "a mail could not be deleted from the queue", "mail", d.ID, "error", err)
+		e.core.WarnSeldom("mails-write", "failed to delete a queued email", "mail", d.ID, "error", err)
 		return
 	}
 	e.mailQueue.note(d.Ordinal, false)
@@ -245,7 +245,7 @@ func newMailsTotal(reg prometheus.Registerer) *prometheus.CounterVec {
 		reg = prometheus.NewRegistry()
 	}
 	total := prometheus.NewCounterVec(prometheus.CounterOpts{Name: "scrip_engine_mails_total",
-		Help: "Mails by outcome: sent, failed (and tried again), or given_up."}, []string{"outcome"})
+		Help: "Mails by outcome: sent, failed (and retried), or given_up."}, []string{"outcome"})
 	for _, outcome := range []string{"sent", "failed", "given_up"} {
 		total.WithLabelValues(outcome)
 	}

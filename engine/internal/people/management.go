@@ -59,7 +59,7 @@ func (e *People) UpdateManagedUser(ctx context.Context, c core.Call, ref string,
 func (e *People) InviteManagedUser(ctx context.Context, c core.Call, req *wire.ManagedUserInvite) error {
 	roles := map[string]string{}
 	if len(req.Projects) > 0 && json.Unmarshal(req.Projects, &roles) != nil {
-		return core.Field(&c, wire.KeyInvalidPayload, "projects", "must have a role for each id of a project")
+		return core.Field(&c, wire.KeyInvalidPayload, "projects", "must map each project ID to a role")
 	}
 	role := ""
 	for project, said := range roles {
@@ -67,7 +67,7 @@ func (e *People) InviteManagedUser(ctx context.Context, c core.Call, req *wire.M
 			return core.MissingRef(&c, "project", project, "projects")
 		}
 		if said = roleMeant(said); role != "" && role != said {
-			return core.Field(&c, wire.KeyNotSupported, "projects", "must have one role: it holds in all projects")
+			return core.Field(&c, wire.KeyNotSupported, "projects", "must use a single role, which applies to all projects")
 		}
 		role = said
 	}

@@ -133,10 +133,10 @@ func (e *People) asEntered(c *core.Call, s *Shopper) (*core.Call, error) {
 // entered is asEntered after a look at what other nodes have ended.
 func (e *People) entered(ctx context.Context, c *core.Call, s *Shopper) (*core.Call, error) {
 	if core.Proof(&c.Caller).Entry == nil {
-		return nil, core.Fail(c, wire.KeyForbidden, "This is for customers on their own page")
+		return nil, core.Fail(c, wire.KeyForbidden, "This requires a customer portal session")
 	}
 	if e.core.Host.Failed() {
-		return nil, core.Fail(c, wire.KeyUnavailable, "This node has failed and has to be started again")
+		return nil, core.Fail(c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
 	if err := e.core.Current(ctx, c, e.core.CatLog); err != nil {
 		return nil, err
@@ -154,7 +154,7 @@ func (e *People) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *w
 	}
 	in := e.openPortal(link)
 	if in == nil || in.Kind != portalIsLink {
-		return "", nil, core.Fail(&c, wire.KeyUnauthorized, "The link does not open any more")
+		return "", nil, core.Fail(&c, wire.KeyUnauthorized, "The link is no longer valid")
 	}
 	c.Caller = customerCaller(in)
 	call, err := e.entered(ctx, &c, &s)

@@ -63,7 +63,7 @@ func (e *People) endMark(ctx context.Context, c *core.Call, in *core.PortalEntry
 	key := markKey(in.Mark)
 	return e.changeEnds(ctx, c, key, func(b *portalEndsBody) error {
 		if _, ended := b.Marks[key]; ended {
-			return core.Fail(c, wire.KeyUnauthorized, "The link was used, or the session was ended")
+			return core.Fail(c, wire.KeyUnauthorized, "The link was already used, or the session has ended")
 		}
 		b.Marks[key] = in.Ends
 		return nil
@@ -93,7 +93,7 @@ func (e *People) changeEnds(ctx context.Context, c *core.Call, key string, edit 
 			return err
 		}
 		if len(body.Marks)+len(body.Before) > endsMax {
-			return core.Fail(c, wire.KeyUnavailable, "Too many customers enter and leave at the moment")
+			return core.Fail(c, wire.KeyUnavailable, "Too many customers are signing in or out; try again shortly")
 		}
 		text, err := json.Marshal(&body)
 		if err != nil {
@@ -109,5 +109,5 @@ func (e *People) changeEnds(ctx context.Context, c *core.Call, key string, edit 
 			return err
 		}
 	}
-	return core.Fail(c, wire.KeyUnavailable, "Too many customers enter and leave at the moment")
+	return core.Fail(c, wire.KeyUnavailable, "Too many customers are signing in or out; try again shortly")
 }

@@ -34,13 +34,13 @@ const (
 // SendPortalCode sends a code to an e-mail address. Nobody learns whether a customer has it.
 func (e *People) SendPortalCode(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
 	if e.core.Host.Failed() {
-		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and has to be started again")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
 	c = e.anybody(c)
 	if req.Project != "" {
 		p, ok := e.core.Catalog.View().ProjectByRef(req.Project)
 		if !ok || !p.Active {
-			return nil, core.Field(&c, wire.KeyNotFound, "project", "names no shop: the address of this page has to come from the shop")
+			return nil, core.Field(&c, wire.KeyNotFound, "project", "does not identify a shop: open this page from the shop's link")
 		}
 		c.Caller.Project = p.Ordinal
 	}
@@ -81,22 +81,22 @@ func (e *People) portalCode(said []byte) string {
 func (e *People) enterByCode(ctx context.Context, c core.Call, s Shopper, ticket, code string) (link string, err error) {
 	b, err := base64.RawURLEncoding.DecodeString(ticket)
 	if err != nil || len(b) <= portalTicketSaid+portalTicketSum {
-		return "", core.Fail(&c, wire.KeyUnauthorized, "The code does not open any more")
+		return "", core.Fail(&c, wire.KeyUnauthorized, "The code is no longer valid")
 	}
 	said, sum := b[:len(b)-portalTicketSum], b[len(b)-portalTicketSum:]
 	ends := int64(binary.LittleEndian.Uint64(said[4:]))
 	if !hmac.Equal(sum, signed(&e.core.Catalog.View().Cluster().SigningKey, "scrip/1/portal-ticket", said)) || e.core.Clock.UnixMilli() >= ends {
-		return "", core.Fail(&c, wire.KeyUnauthorized, "The code does not open any more")
+		return "", core.Fail(&c, wire.KeyUnauthorized, "The code is no longer valid")
 	}
 	email := string(said[portalTicketSaid:])
 	// Wrong codes count for the ticket: whoever guesses has another one than she who has asked for a code herself.
 	tries := e.signIns.of(portalMailMark+hex.EncodeToString(said[12:portalTicketSaid]), s.Network, e.knownDevice(portalMailMark+mailbox(email), s.Device))
 	if left := tries.left(); left > 0 {
-		return "", tooManyFor(&c, left, "The code was wrong too often. Ask for another one")
+		return "", tooManyFor(&c, left, "Too many incorrect attempts. Request a new code")
 	}
 	if !hmac.Equal([]byte(e.portalCode(said)), []byte(offers.AsSaid(code))) {
 		tries.failed()
-		return "", core.Field(&c, wire.KeyUnauthorized, "code", "is not right")
+		return "", core.Field(&c, wire.KeyUnauthorized, "code", "is incorrect")
 	}
 	tries.passed()
 	c = e.anybody(c)

@@ -55,7 +55,7 @@ func (e *People) mayHaveCode(c *core.Call, email string, s *Shopper) (late, sent
 	one := e.signIns.of(codesMark+mailbox(email), netip.Prefix{}, device)
 	one.most = codesToOneMax
 	if left := one.left(); left > 0 {
-		return false, false, tooManyFor(c, left, "Some mails were sent already. They may take a few minutes, or be among the junk")
+		return false, false, tooManyFor(c, left, "Several emails were already sent. Wait a few minutes and check your spam folder")
 	}
 	one.failed()
 	if device != "" {
@@ -68,14 +68,14 @@ func (e *People) mayHaveCode(c *core.Call, email string, s *Shopper) (late, sent
 		crowd[1].failed()
 		return false, true, nil
 	}
-	e.core.WarnSeldom("mails-crowd", "very many codes are asked for: until it is less, they go to customers alone")
+	e.core.WarnSeldom("mails-crowd", "high rate of sign-in code requests; sending only to known customers")
 	who, err := e.offers.IdentifyCustomer(c, offers.ProjectOf(c, e.core.Catalog.View()), &wire.Customer{Email: email})
 	if err != nil {
 		return false, false, err
 	}
 	isCustomer := who.ID != (coupon.ID{})
 	if !isCustomer && e.core.Secret.KeyHash([]byte("scrip/1/refused "+mailbox(email))).Lo&1 == 0 {
-		return false, false, tooManyFor(c, left, "Very many people ask for a code at the moment")
+		return false, false, tooManyFor(c, left, "Too many sign-in code requests; try again shortly")
 	}
 	return true, isCustomer, nil
 }

@@ -80,7 +80,7 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 
 // checkFixed refuses another value for what a project was made with: who sends it would rely on it.
 func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error {
-	const fixed = "is fixed when a project is made: make a new one, with scrip projects create"
+	const fixed = "is fixed when a project is created: create a new one with scrip projects create"
 	switch {
 	case req.Currency != "" && !strings.EqualFold(req.Currency, p.Currency):
 		return core.Field(c, wire.KeyNotSupported, "currency", "is "+p.Currency+", and "+fixed)

@@ -35,7 +35,7 @@ func (e *People) mayGovern(ctx context.Context, c *core.Call) error {
 	}
 	v := e.core.Catalog.View()
 	if !e.governs(v, &c.Caller) {
-		return core.Fail(c, wire.KeyForbidden, "This concerns all projects: ask with a key of the project "+offers.DefaultProject)
+		return core.Fail(c, wire.KeyForbidden, "This affects all projects: use a key of the project "+offers.DefaultProject)
 	}
 	first, _ := v.ProjectByRef(offers.DefaultProject)
 	c.Caller.Project = first.Ordinal
@@ -107,7 +107,7 @@ func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 	}
 	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpCreate, req, project)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
-		return nil, core.Field(&c, wire.KeyDuplicateFound, "name", "is that of another project")
+		return nil, core.Field(&c, wire.KeyDuplicateFound, "name", "is already used by another project")
 	}
 	if err != nil {
 		return nil, err
@@ -132,7 +132,7 @@ func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 
 func checkProjectName(c *core.Call, name string) error {
 	if name == "" || len(name) > catalog.RefBytesMax || strings.ContainsFunc(name, unicode.IsControl) {
-		return core.Field(c, wire.KeyInvalidPayload, "name", "must be there, with at most 255 bytes and no control characters")
+		return core.Field(c, wire.KeyInvalidPayload, "name", "is required, with at most 255 bytes and no control characters")
 	}
 	return nil
 }
@@ -145,11 +145,11 @@ func (e *People) UpdateManagedProject(ctx context.Context, c core.Call, req *wir
 	p := offers.ProjectOf(&c, e.core.Catalog.View())
 	switch sensitive, said := req.CaseSensitiveCodes.Get(); {
 	case req.Currency != "" && req.Currency != p.Currency:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is fixed when the project is made")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is fixed when the project is created")
 	case said && sensitive != p.CaseSensitive:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "case_sensitive_codes", "is fixed when the project is made")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "case_sensitive_codes", "is fixed when the project is created")
 	case req.Name != "" && req.Name != p.Name && p.Name == offers.DefaultProject:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "stays "+offers.DefaultProject+" for the first project")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "must remain "+offers.DefaultProject+" for the first project")
 	}
 	body, err := e.projectSettings(&c, p, req)
 	if err != nil {

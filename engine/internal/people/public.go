@@ -76,7 +76,7 @@ func (e *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, er
 		return e.asEntered(c, s)
 	}
 	if c.Caller.Role != core.RoleClient {
-		return nil, core.Fail(c, wire.KeyForbidden, "This is for public keys")
+		return nil, core.Fail(c, wire.KeyForbidden, "This requires a public key")
 	}
 	v := e.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {

@@ -21,7 +21,7 @@ func (e *People) provenShopper(c *core.Call, s *Shopper, act string) (*core.Call
 	case err != nil:
 		return nil, err
 	case offers.IsStranger(call):
-		return nil, core.Fail(c, wire.KeyUnauthorized, "This needs the token of a customer, in the header X-Customer-Token")
+		return nil, core.Fail(c, wire.KeyUnauthorized, "Send a customer token in the X-Customer-Token header")
 	case act == "":
 		return call, nil
 	}
@@ -124,7 +124,7 @@ func (e *People) PublicUpdateConsents(ctx context.Context, c core.Call, s Shoppe
 		return err
 	}
 	if ref != known.ID && ref != known.SourceID && !slices.Contains(known.MergedIDs, ref) {
-		return core.Fail(&c, wire.KeyForbidden, "The token is that of another customer")
+		return core.Fail(&c, wire.KeyForbidden, "The token belongs to another customer")
 	}
 	return e.offers.UpdateConsents(ctx, *call, known.ID, said)
 }
@@ -148,7 +148,7 @@ func keepsNames(c *core.Call, said *wire.Customer, known *wire.CustomerAnswer) e
 		name := n.form(*n.said)
 		same := func(text string) bool { return text == *n.said || name != "" && n.form(text) == name }
 		if *n.said != "" && !slices.ContainsFunc(n.known, same) {
-			return core.Field(c, wire.KeyForbidden, n.field, "Customers are recognised by it, so only a server key changes it")
+			return core.Field(c, wire.KeyForbidden, n.field, "This field identifies the customer, so changing it requires a server-side API key")
 		}
 		*n.said = ""
 	}

@@ -46,7 +46,7 @@ type actCounts struct {
 // be bounded.
 func (a *actCounts) act(c *core.Call, customer coupon.Hash, now int64) error {
 	if customer.IsZero() {
-		return core.Field(c, wire.KeyMissingCustomer, "customer", "A public key changes something for a customer only")
+		return core.Field(c, wire.KeyMissingCustomer, "customer", "Changes made with a public key require a customer")
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -54,7 +54,7 @@ func (a *actCounts) act(c *core.Call, customer coupon.Hash, now int64) error {
 	who := actor{project: c.Caller.Project, customer: customer}
 	where := actor{project: c.Caller.Project, network: core.AsShopper(c).Network}
 	if a.done[who] >= customerActsMax || where.network.IsValid() && a.done[where] >= networkActsMax {
-		return tooManyFor(c, a.since+publicActsWithin.Milliseconds()-now, "This customer or network has changed too much with public keys within an hour")
+		return tooManyFor(c, a.since+publicActsWithin.Milliseconds()-now, "This customer or network has reached the hourly limit for changes with public keys")
 	}
 	a.noteLocked(who, where)
 	a.gossip.add(gossipAct{Project: who.project, Actor: customer, Network: where.network})

@@ -25,7 +25,7 @@ func patchPublicKeys(c *core.Call, said wire.Opt[wire.PublicKeysUpdate]) (out ca
 	for i, origin := range origins.Value {
 		if origins.Value[i] = originOf(origin); origins.Value[i] == "" {
 			return out, core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("public_keys.origins[%d]", i),
-				"must be a scheme, a host and no path, as in https://shop.example")
+				"must be an origin without a path, such as https://shop.example")
 		}
 	}
 	for i, act := range allow.Value {

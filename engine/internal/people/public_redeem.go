@@ -114,9 +114,9 @@ func (e *People) shopperAsks(c *core.Call, s *Shopper, req *wire.RedeemRequest, 
 	case req.Dry:
 		return nil, core.Field(c, wire.KeyForbidden, "dry", "Public keys cannot simulate: validate instead")
 	case req.Now != 0:
-		return nil, core.Field(c, wire.KeyForbidden, "now", "Public keys ask for the present only")
+		return nil, core.Field(c, wire.KeyForbidden, "now", "Public keys can only validate at the current time")
 	case req.Past:
-		return nil, core.Field(c, wire.KeyForbidden, "past", "Public keys redeem now, and write no history")
+		return nil, core.Field(c, wire.KeyForbidden, "past", "Public keys cannot record past redemptions")
 	}
 	req.Customer = offers.Claimed(call, req.Customer)
 	if req.Customer != nil {

@@ -253,7 +253,7 @@ func TestTypingErrorsAreTold(t *testing.T) {
 	if server, public := ask(right); server != "" || public != "" {
 		t.Errorf("a right code: %s, %s", server, public)
 	}
-	const typingError = "This is a typing error: its check character does not fit"
+	const typingError = "The code contains a typo: its check character does not match"
 	if server, public := ask(wrong); server != typingError || public != typingError {
 		t.Errorf("a typing error: %s, %s", server, public)
 	}

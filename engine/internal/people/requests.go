@@ -79,7 +79,7 @@ func (e *People) Ask(ctx context.Context, c core.Call) error {
 	}
 	need := core.NeedOf(&c)
 	if need == nil {
-		return core.Fail(&c, wire.KeyInvalidPayload, "Nothing has been refused for want of a release")
+		return core.Fail(&c, wire.KeyInvalidPayload, "The request does not require approval")
 	}
 	body := &requestBody{Need: *need, Reason: c.Ask.Reason, Call: &keptCall{Repeat: c.Ask.Again, Key: c.Key}}
 	if need.ByJob && (c.Ask.Again.Upload || len(c.Ask.Again.Body) > catalog.RawBytesMax/4) {
@@ -120,7 +120,7 @@ func (e *People) AskForFile(ctx context.Context, c core.Call, req *wire.FileRequ
 
 func (e *People) addRequest(ctx context.Context, c *core.Call, body *requestBody) (*wire.Request, error) {
 	if body.Reason = strings.TrimSpace(body.Reason); !utf8.ValidString(body.Reason) || utf8.RuneCountInString(body.Reason) > reasonCharsMax {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "reason", fmt.Sprintf("must be a text of at most %d characters", reasonCharsMax))
+		return nil, core.Field(c, wire.KeyInvalidPayload, "reason", fmt.Sprintf("must be a string of at most %d characters", reasonCharsMax))
 	}
 	if err := e.core.VersionFor(ctx, catalog.Since(&catalog.PutDocument{Kind: requestKind.Kind})); err != nil {
 		return nil, core.Replication(c, err)
@@ -173,9 +173,9 @@ func (e *People) roomForRequest(c *core.Call, body *requestBody) error {
 	})
 	switch {
 	case len(e.deciders(body.Person)) == 0:
-		return core.Fail(c, wire.KeyForbidden, "Nobody else could release it: the team needs another owner or admin")
+		return core.Fail(c, wire.KeyForbidden, "No approver is available: add another owner or admin")
 	case hers >= requestsWaitingMax || all >= requestsMax:
-		return core.Fail(c, wire.KeyForbidden, "Too many requests wait: have some decided, or take them back")
+		return core.Fail(c, wire.KeyForbidden, "Too many approval requests are pending: resolve or withdraw some")
 	}
 	return nil
 }
@@ -194,7 +194,7 @@ func (e *People) putRequest(ctx context.Context, c *core.Call, old *catalog.Docu
 	}
 	// Who decides adds her answer.
 	if body.Status == wire.RequestWaiting && len(put.Body) > catalog.RawBytesMax-answerBytesMax {
-		return nil, core.Fail(c, wire.KeyPayloadTooLarge, "The change is too large to wait for a release: make it in parts")
+		return nil, core.Fail(c, wire.KeyPayloadTooLarge, "The change is too large for an approval request: split it up")
 	}
 	return e.core.PutDocument(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, requestKind, put.Body, put)
 }
@@ -252,7 +252,7 @@ func (e *People) mailAbout(ctx context.Context, c *core.Call, to *catalog.Docume
 	values := map[string]string{"who": who, "about": r.About.Name, "link": e.PublicAddress(page)}
 	member := e.renderMember(to)
 	if err := e.mailMember(ctx, &own, &member, Mail{Template: template, Values: values}); err != nil {
-		e.core.WarnSeldom("mails-request", "somebody gets no mail of a request", "member", to.ID, "error", err)
+		e.core.WarnSeldom("mails-request", "failed to queue an approval email", "member", to.ID, "error", err)
 	}
 }
 
@@ -359,7 +359,7 @@ func (e *People) statusOf(d *catalog.Document, body *requestBody) string {
 	return body.Status
 }
 
-const askerIsGone = "Who has asked has no access any more"
+const askerIsGone = "The requester no longer has access"
 
 // answerOf goes with statusOf.
 func answerOf(body *requestBody, status string) string {
@@ -376,11 +376,11 @@ func (e *People) RequestedFile(ctx context.Context, c core.Call, id string) (exp
 	case err != nil:
 		return "", err
 	case e.core.Actor(&c) != body.Asker:
-		return "", core.Fail(&c, wire.KeyForbidden, "The file is for who has asked for it")
+		return "", core.Fail(&c, wire.KeyForbidden, "Only the requester can download the file")
 	case body.Need.Kind != wire.RequestFile || body.Status != wire.RequestDone:
-		return "", core.Fail(&c, wire.KeyNotFound, "Nobody has given a file for this request")
+		return "", core.Fail(&c, wire.KeyNotFound, "No file was provided for this request")
 	case e.core.DayOf(e.core.Catalog.View()) >= body.DecidedAt+releaseLasts.Milliseconds():
-		return "", core.Fail(&c, wire.KeyNotFound, "The file was there for a day: an owner or admin can make it again")
+		return "", core.Fail(&c, wire.KeyNotFound, "The file expired after a day: an owner or admin can export it again")
 	}
 	return body.Result, nil
 }

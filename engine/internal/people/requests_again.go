@@ -51,7 +51,7 @@ func (e *People) askAgain(ctx context.Context, project uint32, done *requestBody
 			_, err = e.addRequest(ctx, &c, &requestBody{Need: *need, Reason: old.Reason, Call: old.Call})
 		}
 		if err != nil {
-			e.core.Log.Info("an outdated request is not asked for again", "campaign", old.Need.About.ID, "error", err)
+			e.core.Log.Info("failed to resubmit an outdated approval request", "campaign", old.Need.About.ID, "error", err)
 		}
 	}
 }

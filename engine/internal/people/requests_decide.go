@@ -34,13 +34,13 @@ func (e *People) mayDecide(c *core.Call, body *requestBody) error {
 	person := personOf(v, e.core.Actor(c))
 	switch role := e.roleOf(v.Document(person)); {
 	case c.Caller.Role != core.RoleAdmin || !c.Caller.May(staff.Project, staff.Change):
-		return core.Fail(c, wire.KeyForbidden, "Owners and admins decide requests")
+		return core.Fail(c, wire.KeyForbidden, "Only owners and admins can approve or reject requests")
 	case person == 0:
-		return core.Fail(c, wire.KeyForbidden, "Nobody knows whose key this is: use one that an owner or admin has made in the console")
+		return core.Fail(c, wire.KeyForbidden, "This key is not linked to a user: use one that an owner or admin created in the console")
 	case role != staff.Owner && role != staff.Admin:
-		return core.Fail(c, wire.KeyForbidden, "Owners and admins decide requests")
+		return core.Fail(c, wire.KeyForbidden, "Only owners and admins can approve or reject requests")
 	case person == body.Person:
-		return core.Fail(c, wire.KeyForbidden, "Nobody releases what she has asked for")
+		return core.Fail(c, wire.KeyForbidden, "You cannot approve your own request")
 	}
 	return nil
 }
@@ -52,7 +52,7 @@ func (e *People) ReleaseRequest(ctx context.Context, c core.Call, id string) (*w
 		return nil, err
 	}
 	if d, err = e.carryOut(ctx, d); err != nil {
-		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The request is released, and will be carried out: "+err.Error())
+		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The request is approved and will be applied later: "+err.Error())
 	}
 	out := e.renderRequest(&c, d)
 	if out.Status == wire.RequestStale || out.Status == wire.RequestFailed {
@@ -86,7 +86,7 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 		case status != wire.RequestWithdrawn:
 			err = e.mayDecide(c, body)
 		case actor != body.Asker:
-			err = core.Fail(c, wire.KeyForbidden, "Only who has asked takes a request back")
+			err = core.Fail(c, wire.KeyForbidden, "Only the requester can withdraw a request")
 		}
 		if err != nil {
 			return nil, err
@@ -95,11 +95,11 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 		case body.Decider == actor && (now == status || status == wire.RequestReleased && now == wire.RequestDone):
 			return d, nil
 		case now == wire.RequestStale:
-			return nil, core.Fail(c, wire.KeyOutdatedCopy, "What the request is about has changed since it was made")
+			return nil, core.Fail(c, wire.KeyOutdatedCopy, "The resource has changed since approval was requested")
 		case now == wire.RequestFailed:
 			return nil, core.Fail(c, wire.KeyOutdatedCopy, answerOf(body, now))
 		case now != wire.RequestWaiting:
-			return nil, core.Fail(c, wire.KeyOutdatedCopy, "The request waits no more")
+			return nil, core.Fail(c, wire.KeyOutdatedCopy, "The request is no longer pending")
 		}
 		body.Status, body.Answer, body.Decider, body.DecidedAt = status, answer, actor, e.core.DayOf(e.core.Catalog.View())
 		if status == wire.RequestReleased && body.Need.Kind == wire.RequestFile {
@@ -115,7 +115,7 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 		}
 		return d, err
 	}
-	return nil, core.Fail(c, wire.KeyUnavailable, "The request kept changing; try again")
+	return nil, core.Fail(c, wire.KeyUnavailable, "The request was modified concurrently; try again")
 }
 
 // countAnew has a request for a file say how many codes are free now. With more than were asked for it is outdated.
@@ -128,7 +128,7 @@ func (e *People) countAnew(c *core.Call, body *requestBody) error {
 	case free == 0:
 		return offers.NoneFree(c)
 	case free > body.Need.Codes:
-		body.Status, body.Answer = wire.RequestStale, "What the request is about has changed since it was made"
+		body.Status, body.Answer = wire.RequestStale, "The resource has changed since approval was requested"
 	default:
 		body.Need.Codes = free
 	}
@@ -159,7 +159,7 @@ func (e *People) carryOut(ctx context.Context, d *catalog.Document) (*catalog.Do
 		}
 		switch info, _ := wire.Lookup(told.Key); {
 		case told.Key == wire.KeyOutdatedCopy || core.IsReevaluate(err):
-			body.Status, body.Answer = wire.RequestStale, "What the request is about has changed since it was made"
+			body.Status, body.Answer = wire.RequestStale, "The resource has changed since approval was requested"
 		case info.Family == wire.FamilyRetry || info.Family == wire.FamilyUnknown:
 			return nil, err
 		default:
@@ -199,7 +199,7 @@ func (e *People) doReleased(ctx context.Context, d *catalog.Document, body *requ
 func (e *People) repeatAsAsker(ctx context.Context, c *core.Call, body *requestBody) (result string, err error) {
 	repeat := e.repeater.Load()
 	if repeat == nil {
-		return "", core.Fail(c, wire.KeyUnavailable, "No server is there to carry it out")
+		return "", core.Fail(c, wire.KeyUnavailable, "No server is available to apply the change")
 	}
 	var there bool
 	if v := e.core.Catalog.View(); body.Asker&catalog.ActorStaff == 0 {
@@ -238,7 +238,7 @@ func (e *People) JobBegun(ctx context.Context, c *core.Call, job string) {
 		body := *known
 		body.Status, body.Result = wire.RequestDone, job
 		if _, err := e.putRequest(ctx, c, d, &body); err != nil && !core.IsOvertaken(err) {
-			e.core.Log.Warn("a request does not say that it is done", "request", d.ID, "error", err)
+			e.core.Log.Warn("failed to mark an approved request as done", "request", d.ID, "error", err)
 		}
 	}
 }
@@ -255,7 +255,7 @@ func (e *People) runRequests(ctx context.Context) {
 				failed = append(failed, err)
 			})
 			if err := errors.Join(append(failed, e.tidyRequests(ctx, p.Ordinal, 0))...); err != nil && ctx.Err() == nil {
-				e.core.WarnSeldom("requests", "a request is tried again until it works", "error", err)
+				e.core.WarnSeldom("requests", "failed to apply an approved request; retrying", "error", err)
 			}
 		}
 		select {
@@ -306,7 +306,7 @@ func (e *People) patchReleases(c *core.Call, said wire.Opt[wire.ReleasesUpdate],
 	}{{"budget_above", req.BudgetAbove, &now.BudgetFrom}, {"card_above", req.CardAbove, &now.CardFrom}, {"codes_above", req.CodesAbove, &now.CodesFrom}} {
 		switch above, ok := b.said.Get(); {
 		case ok && (above < 0 || above > coupon.AmountMax):
-			return core.Field(c, wire.KeyInvalidPayload, "releases."+b.name, "must be 0 or more, or null for no release")
+			return core.Field(c, wire.KeyInvalidPayload, "releases."+b.name, "must be 0 or more, or null to require no approval")
 		case ok:
 			stricter, *b.from = append(stricter, *b.from == 0 || above+1 < *b.from), above+1
 		case b.said.Null:

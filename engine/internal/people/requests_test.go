@@ -30,7 +30,7 @@ func TestBothPeopleOfARequestGetAMail(t *testing.T) {
 		w.waits("all mails are sent", func() bool { return w.queued() == 0 })
 		sent, _ := p.all()
 		for _, m := range slices.DeleteFunc(sent, func(m mails.Message) bool { return !strings.HasSuffix(m.Subject, subject) }) {
-			if to = append(to, m.To); !strings.Contains(m.Text, "It is about: Club") || !strings.Contains(m.Text, "https://shop.example/codes/console/requests") {
+			if to = append(to, m.To); !strings.Contains(m.Text, "Regarding: Club") || !strings.Contains(m.Text, "https://shop.example/codes/console/requests") {
 				t.Errorf("%+v", m)
 			}
 		}
@@ -43,12 +43,12 @@ func TestBothPeopleOfARequestGetAMail(t *testing.T) {
 		asked, err = w.people.AskForFile(w.ctx, ravi, file)
 		w.OK(err)
 	}
-	if to := told("a request waits for you"); !slices.Equal(to, []string{"olga@shop.example"}) {
+	if to := told("approval requested"); !slices.Equal(to, []string{"olga@shop.example"}) {
 		t.Errorf("asked to decide: %v", to)
 	}
 	_, err := w.people.DeclineRequest(w.ctx, w.as(olga), asked.ID, &wire.RequestDecline{Reason: "not before May"})
 	w.OK(err)
-	if to := told("your request has an answer"); !slices.Equal(to, []string{"ravi@shop.example"}) {
+	if to := told("your request was reviewed"); !slices.Equal(to, []string{"ravi@shop.example"}) {
 		t.Errorf("told of the answer: %v", to)
 	}
 }

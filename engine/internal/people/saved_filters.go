@@ -113,7 +113,7 @@ func (e *People) PutSavedFilter(ctx context.Context, c core.Call, req *wire.Save
 	d, err := e.offers.UpsertDocument(ctx, &c, savedFilterKind, offers.Upsert{Key: key, Said: req, Edit: func(old []byte) ([]byte, error) {
 		var was savedFilter
 		if len(old) > 0 && offers.ReadContent(old, &was) == nil && was.Member != f.Member {
-			return nil, &wire.FieldError{Key: wire.KeyDuplicateFound, Field: "name", Message: "is that of a filter that somebody else shares"}
+			return nil, &wire.FieldError{Key: wire.KeyDuplicateFound, Field: "name", Message: "is already used by another user's shared filter"}
 		}
 		return json.Marshal(&f)
 	}})
@@ -135,7 +135,7 @@ func (e *People) DeleteSavedFilter(ctx context.Context, c core.Call, id string) 
 		return core.Missing(&c, savedFilterKind.Name, id)
 	}
 	if f.Member != member.Ordinal && !c.Caller.May(staff.Access, staff.Change) {
-		return core.Fail(&c, wire.KeyForbidden, "Somebody else has shared it")
+		return core.Fail(&c, wire.KeyForbidden, "The filter is shared by another user")
 	}
 	return e.core.DeleteDocument(ctx, &c, savedFilterKind, d.ID)
 }

@@ -101,7 +101,7 @@ func (e *People) ofStaff(c *core.Call) (session, member *catalog.Document, err e
 		session = v.Document(core.Proof(&c.Caller).Session)
 	}
 	if session == nil {
-		return nil, nil, core.Fail(c, wire.KeyUnauthorized, "Nobody has signed in")
+		return nil, nil, core.Fail(c, wire.KeyUnauthorized, "You are not signed in")
 	}
 	return session, v.Document(session.Parent), nil
 }
@@ -126,7 +126,7 @@ func (e *People) putMember(ctx context.Context, c *core.Call, d *catalog.Documen
 	}
 	reply, err := e.core.ChangeCatalog(ctx, c, core.OpStaff, put, put)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
-		return nil, core.Refused(c, coupon.DuplicateFound, "There is a member with the e-mail address "+key+" already")
+		return nil, core.Refused(c, coupon.DuplicateFound, "A team member with the email address "+key+" already exists")
 	}
 	if err != nil {
 		return nil, err
@@ -152,7 +152,7 @@ func (e *People) editMember(ctx context.Context, c *core.Call, ordinal uint32, e
 			return changed, err
 		}
 	}
-	return nil, core.Fail(c, wire.KeyUnavailable, "The member kept changing under the request; try again")
+	return nil, core.Fail(c, wire.KeyUnavailable, "The member was modified concurrently; try again")
 }
 
 // endSession ends a session at once: nothing that was evaluated for it is redeemed any more (P7).

@@ -61,14 +61,14 @@ func (g *signInGuard) work(ctx context.Context, c *core.Call) (done func(), err 
 	select {
 	case g.waiting <- struct{}{}:
 	default:
-		return nil, tooManyFor(c, 1000, "Very many people sign in at once")
+		return nil, tooManyFor(c, 1000, "Sign-in is busy; try again shortly")
 	}
 	defer func() { <-g.waiting }()
 	select {
 	case g.working <- struct{}{}:
 		return func() { <-g.working }, nil
 	case <-ctx.Done():
-		return nil, core.Fail(c, wire.KeyUnavailable, "Too many people sign in at once")
+		return nil, core.Fail(c, wire.KeyUnavailable, "Too many concurrent sign-ins; try again shortly")
 	}
 }
 
@@ -87,7 +87,7 @@ func (g *signInGuard) of(email string, network netip.Prefix, device string) trie
 // admit refuses who has been wrong too often.
 func (t *tries) admit(c *core.Call) error {
 	if left := t.left(); left > 0 {
-		return tooManyFor(c, left, "The password was wrong too often. A link of an administrator opens at once")
+		return tooManyFor(c, left, "Too many incorrect passwords. Try again later, or ask an admin for a sign-in link")
 	}
 	return nil
 }

@@ -57,18 +57,18 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 	}
 	member := e.core.Catalog.View().Document(personOf(e.core.Catalog.View(), e.core.Actor(c))) // what was released has no session
 	if member == nil {
-		return nil, core.Fail(c, wire.KeyUnauthorized, "Nobody has signed in")
+		return nil, core.Fail(c, wire.KeyUnauthorized, "You are not signed in")
 	}
 	p := offers.ProjectOf(c, e.core.Catalog.View())
 	switch {
 	case p.GoodwillADay == 0:
-		return nil, core.Fail(c, wire.KeyForbidden, "The role "+role.String()+" gives no goodwill: goodwill_a_day of the project is not set")
+		return nil, core.Fail(c, wire.KeyForbidden, "The role "+role.String()+" cannot issue store credit: the project's goodwill_a_day is not set")
 	case amount < 0:
-		return nil, core.Field(c, wire.KeyForbidden, "amount", "takes something off the card, which the role "+role.String()+" may not")
+		return nil, core.Field(c, wire.KeyForbidden, "amount", "would reduce the balance, which the role "+role.String()+" cannot do")
 	case coupon.Currency(card.Currency).String() != p.Currency: // points are a currency of their own
-		return nil, core.Field(c, wire.KeyForbidden, "", "Goodwill is money in "+p.Currency+", and the card has something else")
+		return nil, core.Field(c, wire.KeyForbidden, "", "Store credit can only be added to gift cards in "+p.Currency)
 	case reason == "":
-		return nil, core.Field(c, wire.KeyInvalidAddBalanceParams, "reason", "is required: colleagues read it later")
+		return nil, core.Field(c, wire.KeyInvalidAddBalanceParams, "reason", "is required for the audit log")
 	}
 	day := e.goodwillDay(p)
 	key := day + fmt.Sprintf("%016x%016x", id.Key.Hi, id.Key.Lo)
@@ -90,7 +90,7 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 			return nil
 		}
 		if left := p.GoodwillADay - sum; amount > left || len(given) >= goodwillsMax {
-			return core.Field(c, wire.KeyForbidden, "amount", fmt.Sprintf("is more than the %s that are left of your goodwill of today", wire.Money(max(0, left), p.Currency)))
+			return core.Field(c, wire.KeyForbidden, "amount", fmt.Sprintf("exceeds your remaining store credit allowance of %s for today", wire.Money(max(0, left), p.Currency)))
 		}
 		given[key] = amount
 		return nil

@@ -21,7 +21,7 @@ func (e *People) SetStaffLanguage(ctx context.Context, c core.Call, req *wire.St
 	}
 	tag, err := language.Parse(req.Language)
 	if err != nil {
-		return core.Field(&c, wire.KeyInvalidPayload, "language", "is no language such as de or pt-BR")
+		return core.Field(&c, wire.KeyInvalidPayload, "language", "must be a language tag such as de or pt-BR")
 	}
 	if e.renderMember(d).Language == tag.String() {
 		return nil

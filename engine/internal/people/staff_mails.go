@@ -29,7 +29,7 @@ func (e *People) mayMailTo(c *core.Call, to string, from *Visitor) error {
 	tries := e.signIns.of(mailMark+to, from.Network, e.knownDevice(to, from.Device))
 	tries.most = mailsToOneMax
 	if left := tries.left(); left > 0 {
-		return tooManyFor(c, left, "Some mails were sent already. They may take a few minutes, or be among the junk")
+		return tooManyFor(c, left, "Several emails were already sent. Wait a few minutes and check your spam folder")
 	}
 	tries.failed()
 	return nil
@@ -55,7 +55,7 @@ func (e *People) mailLater(m *lateMail) bool {
 // ResetStaffPassword sends a link to a member of the team. Nobody learns who is one.
 func (e *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor, req *wire.StaffReset) error {
 	if !e.SendsMail() {
-		return core.Fail(&c, wire.KeyNotSupported, "This server has no mail server. Ask an administrator for a link")
+		return core.Fail(&c, wire.KeyNotSupported, "This server cannot send email. Ask an admin for a sign-in link")
 	}
 	c = e.anybody(c)
 	email := foldEmail(req.Email)
@@ -70,7 +70,7 @@ func (e *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor
 		return nil
 	}
 	if !e.mailLater(&lateMail{c: c, member: d.Ordinal}) {
-		return tooManyFor(&c, 1000, "Very many people ask at once")
+		return tooManyFor(&c, 1000, "Too many password reset requests; try again shortly")
 	}
 	return nil
 }
@@ -90,7 +90,7 @@ func (e *People) sendLateMails(ctx context.Context) {
 		case r := <-e.lateMails:
 			if r.mail != nil {
 				if err := e.SendMail(ctx, &r.c, r.mail); err != nil {
-					e.core.WarnSeldom("mails-late", "a customer gets no code", "error", err)
+					e.core.WarnSeldom("mails-late", "failed to issue a code to a customer", "error", err)
 				}
 				continue
 			}
@@ -99,7 +99,7 @@ func (e *People) sendLateMails(ctx context.Context) {
 				continue
 			}
 			if _, err := e.linkOf(ctx, &r.c, d); err != nil {
-				e.core.WarnSeldom("mails-reset", "a member gets no link for another password", "member", d.ID, "error", err)
+				e.core.WarnSeldom("mails-reset", "failed to send a password reset link", "member", d.ID, "error", err)
 			}
 		}
 	}
@@ -116,7 +116,7 @@ func (e *People) mailLink(ctx context.Context, c *core.Call, link *wire.StaffLin
 		m.Template, m.Values["name"], m.Values["inviter"] = mails.Invitation, link.Member.Name, e.inviter(c)
 	}
 	if err := e.mailMember(ctx, c, &link.Member, m); err != nil {
-		e.core.WarnSeldom("mails-link", "a link for a member does not go by mail", "member", link.Member.ID, "error", err)
+		e.core.WarnSeldom("mails-link", "failed to email a sign-in link", "member", link.Member.ID, "error", err)
 		return false
 	}
 	return true

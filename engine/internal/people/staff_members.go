@@ -123,7 +123,7 @@ func checkMember(c *core.Call, email, name string) error {
 	box, domain := email[:max(0, at)], email[at+1:]
 	if box == "" || domain == "" || len(email) > catalog.RefBytesMax || strings.ContainsFunc(email, unusable) ||
 		box[0] != '"' && strings.ContainsAny(box, manyAddresses) || strings.ContainsAny(domain, manyAddresses) {
-		return core.Field(c, wire.KeyInvalidPayload, "email", "must be an e-mail address")
+		return core.Field(c, wire.KeyInvalidPayload, "email", "must be an email address")
 	}
 	if len(name) > catalog.RefBytesMax || strings.ContainsFunc(name, unicode.IsControl) {
 		return core.Field(c, wire.KeyInvalidPayload, "name", "is too long, or has control characters")
@@ -143,7 +143,7 @@ func mayGrant(c *core.Call, name string) (staff.Role, error) {
 		return 0, core.Field(c, wire.KeyInvalidPayload, "role", err.Error())
 	}
 	if role == staff.Owner && !ownerAsks(c) {
-		return 0, core.Field(c, wire.KeyForbidden, "role", "can be owner only if an owner says so")
+		return 0, core.Field(c, wire.KeyForbidden, "role", "can only be set to owner by an owner")
 	}
 	return role, nil
 }
@@ -163,7 +163,7 @@ func (e *People) staffMember(ctx context.Context, c *core.Call, id string) (*cat
 		return nil, core.Missing(c, "member", id)
 	}
 	if e.renderMember(d).Role == staff.Owner.String() && !ownerAsks(c) {
-		return nil, core.Fail(c, wire.KeyForbidden, "Only an owner changes an owner")
+		return nil, core.Fail(c, wire.KeyForbidden, "Only an owner can change an owner's account")
 	}
 	return d, nil
 }
@@ -212,7 +212,7 @@ func (e *People) keepsAnOwner(c *core.Call, but *catalog.Document) error {
 		another = another || d.Ordinal != but.Ordinal && m.Role == staff.Owner.String() && m.State == wire.StaffActive
 	})
 	if !another {
-		return core.Fail(c, wire.KeyForbidden, "There would be no owner left. Make somebody else an owner first")
+		return core.Fail(c, wire.KeyForbidden, "The team needs at least one owner. Make another member an owner first")
 	}
 	return nil
 }

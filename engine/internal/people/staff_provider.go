@@ -41,7 +41,7 @@ func (e *People) staffByAccount(c *core.Call, account providedAccount, email str
 // Her role is that of the provider from then on; the last owner stays one.
 func (e *People) EnterStaff(ctx context.Context, c core.Call, from Visitor, who *Identity) (*Entry, error) {
 	if e.core.Host.Failed() {
-		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and has to be started again")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
 	c = e.anybody(c)
 	if err := e.core.Admit(ctx, &c, core.RoleAdmin); err != nil { // another node may have disabled her
@@ -63,13 +63,13 @@ func (e *People) EnterStaff(ctx context.Context, c core.Call, from Visitor, who 
 	before := e.renderMember(d)
 	d, err := e.editMember(ctx, &c, d.Ordinal, func(d *catalog.Document, body *staffBody) error {
 		if body.Disabled {
-			return core.Fail(&c, wire.KeyForbidden, "Somebody has disabled you here")
+			return core.Fail(&c, wire.KeyForbidden, "Your account is disabled")
 		}
 		if account.Subject == "" {
 			account = body.Account
 		}
 		if body.Account.Issuer == account.Issuer && body.Account.Subject != "" && body.Account != account {
-			return core.Fail(&c, wire.KeyForbidden, "The member with this address has signed in by another account of the identity provider. If you are the same, let an owner remove her from the team, and come again")
+			return core.Fail(&c, wire.KeyForbidden, "This email address is linked to a different single sign-on account. If both are yours, ask an owner to remove the existing member, then sign in again")
 		}
 		role := who.Role.String()
 		if body.Role == staff.Owner.String() && e.keepsAnOwner(&c, d) != nil {

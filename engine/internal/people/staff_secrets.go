@@ -30,7 +30,7 @@ func (e *People) prove(ctx context.Context, c *core.Call, field, password string
 	defer done()
 	if member == nil || !staff.VerifyPassword(member.Password, password) {
 		tries.failed()
-		return nil, core.Field(c, wire.KeyInvalidPayload, field, "is not your password")
+		return nil, core.Field(c, wire.KeyInvalidPayload, field, "does not match your current password")
 	}
 	tries.passed()
 	return d, nil
@@ -83,7 +83,7 @@ func (e *People) ConfirmSecondFactor(ctx context.Context, c core.Call, req *wire
 	}
 	step, ok := staff.AuthenticatorStep(req.Secret, req.Code, e.core.Clock.UnixMilli(), 0)
 	if !ok {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "code", "is not what the app shows now. Are the clocks of the phone and the server right?")
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "code", "does not match the authenticator app. Check the clocks of your phone and the server")
 	}
 	shown, stored := staff.NewBackupCodes()
 	if _, err := e.editMember(ctx, &c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {

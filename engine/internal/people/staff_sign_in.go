@@ -47,7 +47,7 @@ type Entry struct {
 // SignIn begins a session for whoever proves who she is.
 func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wire.StaffSignIn) (*Entry, error) {
 	if e.core.Host.Failed() {
-		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and has to be started again")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
 	c = e.anybody(c)
 	email := foldEmail(req.Email)
@@ -68,14 +68,14 @@ func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wir
 	done()
 	if !proven {
 		tries.failed()
-		return nil, core.Fail(&c, wire.KeyUnauthorized, "The e-mail address or the password is not right")
+		return nil, core.Fail(&c, wire.KeyUnauthorized, "Incorrect email address or password")
 	}
 	if member.Disabled { // only who knows the password learns it
 		tries.failed()
-		return nil, core.Fail(&c, wire.KeyUnauthorized, "Somebody has disabled you here. An owner or admin can enable you again")
+		return nil, core.Fail(&c, wire.KeyUnauthorized, "Your account is disabled. Ask an owner or admin to enable it")
 	}
 	if member.Factor != "" && req.Code == "" {
-		return nil, core.Field(&c, wire.KeyUnauthorized, "code", "is required: the code of the authenticator app, or a backup code")
+		return nil, core.Field(&c, wire.KeyUnauthorized, "code", "is required: enter an authenticator code or a backup code")
 	}
 	if err := e.useFactor(ctx, &c, d.Ordinal, req.Code); err != nil {
 		tries.failed()
@@ -101,7 +101,7 @@ func (e *People) useFactor(ctx context.Context, c *core.Call, ordinal uint32, co
 		}
 		i := staff.BackupCode(body.Backup, code)
 		if i < 0 {
-			return core.Field(c, wire.KeyUnauthorized, "code", "is not right, or was used already")
+			return core.Field(c, wire.KeyUnauthorized, "code", "is incorrect or was already used")
 		}
 		body.Backup = append(body.Backup[:i], body.Backup[i+1:]...)
 		return nil
@@ -146,7 +146,7 @@ func (e *People) beginSession(ctx context.Context, c core.Call, from Visitor, me
 	}
 	d := e.core.Catalog.View().Document(reply.Ordinal)
 	if d == nil {
-		return nil, core.Fail(&c, wire.KeyUnauthorized, "The session was ended at once")
+		return nil, core.Fail(&c, wire.KeyUnauthorized, "The session was revoked during sign-in")
 	}
 	core.Proof(&c.Caller).Session = d.Ordinal
 	return &Entry{Session: e.renderSession(&c, d), Token: d.ID + hidden + secret, Device: e.newDevice(member.Key)}, nil
@@ -177,7 +177,7 @@ func (e *People) knownDevice(email, device string) string {
 // password it only says whose link it is.
 func (e *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
 	if e.core.Host.Failed() {
-		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and has to be started again")
+		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
 	c = e.anybody(c)
 	d, err := e.linked(&c, req.Token)
@@ -227,7 +227,7 @@ func (e *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, re
 	return e.beginSession(ctx, c, from, d)
 }
 
-const errLinkUsed = "The link was used already, or has ended. Ask for another one"
+const errLinkUsed = "The link has expired or was already used. Request a new one"
 
 // linked finds the member of a link.
 func (e *People) linked(c *core.Call, token string) (*catalog.Document, error) {

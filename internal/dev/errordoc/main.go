@@ -17,8 +17,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// unanswered begins the page of a key that this version never answers.
-const unanswered = "\n\nThis version never answers this key"
+// unanswered begins the page of a key that this version never returns.
+const unanswered = "\n\nThis version never returns this key"
 
 func main() {
 	log.SetFlags(0)
@@ -114,7 +114,7 @@ func keyTable(docs string) ([]byte, error) {
 		}
 		note := ""
 		if bytes.Contains(page, []byte(unanswered)) {
-			note = " (not answered by this version)"
+			note = " (not returned by this version)"
 		}
 		fmt.Fprintf(&b, "| [%s](%s.md) | %d | %s | %s%s |\n", k.Key, k.Key, k.Status, k.Family, k.Message, note)
 	}

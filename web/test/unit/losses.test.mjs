@@ -14,7 +14,7 @@ function dryRun(rows, { drop, skip }) {
     const all = rows.filter((row) => row.loses.includes(column))
     return skip.includes(column) || all.length === 0 ? [] : { column, reason: 'why', accepted: drop.includes(column), codes_count: all.filter(comes).length, rows: all.map((row) => ({ line: row.line, ...(comes(row) ? { as: {} } : { rejected: 'no' }) })) }
   })
-  const refused = losses.filter((l) => !l.accepted && l.codes_count > 0).map((l) => `${l.column} cannot be carried over (A): why. To import the codes without it, say --drop '${l.column}'`)
+  const refused = losses.filter((l) => !l.accepted && l.codes_count > 0).map((l) => `${l.column} cannot be carried over (A): why. To import the codes without it, use --drop '${l.column}'`)
   return { losses, refused, notes: [], rejects: [], coming: rows.filter(comes) }
 }
 

@@ -30,7 +30,7 @@ export function useHint() {
   const written = useWritten()
   const amount = (all: string, decimals: string, currency: string) => (moneyFormat(locale, currency).resolvedOptions().maximumFractionDigits === decimals.length ? written(all) : all)
   return (text: string) => {
-    const [, zone] = /^a day without a time is whole, in (\S+)$/.exec(text) ?? []
+    const [, zone] = /^dates without a time cover the whole day in (\S+)$/.exec(text) ?? []
     if (zone) return t.j.l.wholeDay(zone)
     const [, is, currency = ''] = /^money: 1250 is ([\d.]+) ([A-Z]{3})$/.exec(text) ?? []
     const told = !is ? said(text.replace(/(?<=follows a validation rule: .*\b(?:from|up to) \d+\.\d+)\b(?! [A-Z]{3})/g, ` ${own}`)) : Number(is) === 1250 ? t.j.l.asWritten(currency) : t.j.l.inSmallest(`${is} ${currency}`)

@@ -6,7 +6,7 @@ import { useText } from '../../text'
 import { useWritten } from './asked'
 
 /** The notes of a report that say the same in the server's words. */
-export const isDifference = (note: string) => / in this row, and it stays |^rows that differ from /.test(note)
+export const isDifference = (note: string) => / in this row, but it remains |^rows that differ from /.test(note)
 
 /** Rows that say something else than their codes. The codes open beside the page, which would forget its file. */
 export function Differing({ rows, over }: { rows: components['schemas']['ImportDiffering']; /** Nothing can be corrected any more. */ over?: boolean }) {

@@ -109,7 +109,7 @@ export function MoveIn() {
 /** The old shop has said of each code with which others it goes. The rules open beside the page, which would forget its file. */
 function AddUp({ report }: { report: components['schemas']['ImportReport'] }) {
   const { t } = useText()
-  const column = report.columns.find((c) => c.field?.includes('which codes go together'))
+  const column = report.columns.find((c) => c.field?.includes('combinations are set by'))
   if (!column || report.codes_count === 0) return null
   return <Note tone="warn" action={<Button variant="default" renderRoot={(props) => <Link to="/promotions" target="_blank" {...props} />}>{t.j.later.toStacking}</Button>}>{t.j.later.addUp(column.name)}</Note>
 }

@@ -48,7 +48,7 @@ export function Losing({ column, details, report, hints, say, correct }: Shown &
   const coming = rows.filter((row) => row.as)
   const next = coming.find((row) => report.review?.some((one) => one.line === row.line))
   const mend = loss && mendOfLoss(loss)
-  const title = column === usersColumn ? w.users : details.includes('free shipping may be for some countries') ? t.j.later.noCountries : t.j.lose(column)
+  const title = column === usersColumn ? w.users : details.includes('free shipping may be limited by country') ? t.j.later.noCountries : t.j.lose(column)
   const spelled = coming.slice(0, spelledMax).map((row) => w.codeGives(row.code ?? '', then(row, loss?.reason)))
   const more = (loss?.codes_count ?? 0) - spelled.length
   const taken = column === usersColumn ? w.usersHelp : spelled.length > 0 && w.takenSo(new Intl.ListFormat(locale).format(more > 0 ? [...spelled, w.moreAsListed(more)] : spelled), column)

@@ -158,10 +158,10 @@ export function waysOf(q: Asking, units: Asking | undefined): Choice[] {
 }
 
 const mends: [RegExp, string][] = [
-  [/^the card has a limit of uses/, 'redemption_quantity'], [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/nobody says what is left|and not what is left|correct what the card has left/, 'gift_balance'],
-  [/^exclude\w*categories |not for (reduced products|items on sale)/i, 'except_collections'], [/^exclude\w*product/i, 'except'], [/^product_categories /i, 'collections'],
-  [/^group_restriction /i, 'segments'], [/the customers it is for/, 'holder'], [/no other code goes with it/, 'exclusive=yes'],
-  [/^product_restriction |(some|the) products|no product here|several products/i, 'applicable_to'],
+  [/^the card has a usage limit/, 'redemption_quantity'], [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/remaining balance is unknown/, 'gift_balance'],
+  [/^exclude\w*categories |exclusion of sale (products|items)/i, 'except_collections'], [/^exclude\w*product/i, 'except'], [/^product_categories /i, 'collections'],
+  [/^group_restriction /i, 'segments'], [/the eligible customers/, 'holder'], [/individual use only/, 'exclusive=yes'],
+  [/^product_restriction |(some|the) products|no product has|several products/i, 'applicable_to'],
 ]
 
 /** The correction that says what a row lacks, by the reason that the server gives; none where no correction can. */

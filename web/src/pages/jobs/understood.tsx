@@ -41,7 +41,7 @@ export function Understood({ list, report: r, hints, say, correct, correcting }:
   const hint = useHint()
   const f = useFormat()
   const written = useWritten()
-  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('codes that come without ') && !note.startsWith('money is read as it is written')) // as anybody expects, or as the questions say
+  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('codes imported without ') && !note.startsWith('amounts are read in major units')) // as anybody expects, or as the questions say
   const help = r.rejects.every(isSkipped) && !differingOf(r) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
   const columns = <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />
   if (isUnread(r)) return columns

@@ -18,7 +18,7 @@ function sentencesOf(texts: Record<string, string>): Sentence[] {
 }
 
 /** What goes on from the name of a field or of a column. */
-const predicate = /^(has|is|may|must|needs|says|takes|can|cannot|was|gives|does|belongs|makes|stands|names|repeats|changed|occurs|are|would|lives|crosses|stays)\b/
+const predicate = /^(has|is|may|must|needs|can|cannot|was|gives|does|makes|repeats|occurs|are|would|conflicts|contains|differs|exceeds|indicates|refers|requires)\b/
 
 const ofSentences = /\b(is|are|was|has|have|not|which|what|that|it|may|must|be|does|cannot|says|gives)\b/g
 const alsoInNames = /\b(the|an?|of|to|for|with|and|or|in|one)\b/g
@@ -43,7 +43,8 @@ function first<T>(list: Sentence[], use: (s: Sentence) => T | undefined): T | un
  */
 export function interpreter(texts: Record<string, string>): (text: string) => string {
   const all = sentencesOf(texts)
-  const predicates = sentencesOf(Object.fromEntries(Object.entries(texts).filter(([key]) => predicate.test(key))))
+  // 'contains {}' is a rule operator, and would match almost any sentence.
+  const predicates = sentencesOf(Object.fromEntries(Object.entries(texts).filter(([key]) => predicate.test(key) && key !== 'contains {}')))
   const tried = new Map<string, string | undefined>() // parts of the text that is being said
 
   function fill({ form, said, joins: both, loose }: Sentence, text: string): string | undefined {

@@ -1,0 +1,40 @@
+package languages
+
+import (
+	_ "embed"
+	"fmt"
+	"hash/crc32"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// renamedTable lists the released messages that have been reworded. Each line has the CRC-32 (IEEE,
+// hexadecimal) of the old English text, a space, and the current text. Both texts have the same
+// placeholders in the same order.
+//
+//go:embed renamed.txt
+var renamedTable string
+
+// renameKeys moves translations from the old wording of a message to its current wording. If a file
+// translates both, the current one wins.
+func renameKeys[T any](translations, english map[string]T) {
+	renamed := map[string]string{}
+	for line := range strings.Lines(renamedTable) {
+		sum, current, _ := strings.Cut(strings.TrimSpace(line), " ")
+		renamed[sum] = current
+	}
+	for _, key := range slices.Sorted(maps.Keys(translations)) {
+		if _, ok := english[key]; ok {
+			continue
+		}
+		current, ok := renamed[fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(key)))]
+		if !ok {
+			continue
+		}
+		if _, ok := translations[current]; !ok {
+			translations[current] = translations[key]
+		}
+		delete(translations, key)
+	}
+}
