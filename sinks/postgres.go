@@ -162,9 +162,22 @@ func (p *postgres) write(t *table) string {
 		p.schema, t.name, list, t.columns[0].name, strings.Join(set, ", "))
 }
 
-func (p *postgres) Put(ctx context.Context, b *Batch) (refused []RefusedRow, err error) {
+func (p *postgres) Put(ctx context.Context, b *Batch) ([]RefusedRow, error) {
+	refused, err := p.put(ctx, b, false)
+	if isData(err) { // a deferred constraint failed at commit, which does not identify the row
+		return p.put(ctx, b, true)
+	}
+	return refused, err
+}
+
+// put writes the batch in one transaction. If immediate is set, no constraint is deferred.
+func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (refused []RefusedRow, err error) {
 	err = pgx.BeginFunc(ctx, p.conn, func(tx pgx.Tx) error {
-		refused = nil
+		if immediate {
+			if _, err := tx.Exec(ctx, `SET CONSTRAINTS ALL IMMEDIATE`); err != nil {
+				return err
+			}
+		}
 		done, err := tx.Exec(ctx, `UPDATE `+p.schema+`.progress SET place = $1, up_to = $2 WHERE sink = $3 AND place = $4`, b.Place, b.Until, p.sink, p.place)
 		if err != nil {
 			return err
