@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Prints what a build of this tree is called: v1.2.0 at the tag of a release, v1.1.0-57-g0123abcd 57 commits after one.
-# Without tags, as in a copy that did not fetch them, it is v1.1.0-next-DATE-COMMIT: compat/ knows the newest release.
+# Prints the version of this tree: v1.2.0 at a release tag, or v1.2.0-57-g0123abcd 57 commits later.
+# Without tags it prints v1.2.0-next-DATE-COMMIT, based on the newest release recorded in compat/.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -352,3 +352,19 @@ func TestGroupedCommands(t *testing.T) {
 		t.Errorf("listed %q", got)
 	}
 }
+
+func TestGroupExceptionCoversOnlyAddedMethods(t *testing.T) {
+	t.Parallel()
+	found := []finding{
+		{"package a I.First", "added"},
+		{"package a J[T any].Second", "added"},
+		{"package a I.Removed", "removed"},
+		{"package a I.Changed", "changed from func() to func(int)"},
+		{"package a/b I.First", "added"},
+	}
+	got := keysOf(except(found, []byte("package a * added # x\npackage c * added # x\n")))
+	want := "allowed.txt: package c * added; package a I.Changed; package a I.Removed; package a/b I.First"
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -1,31 +1,19 @@
-// Command compat holds what this tree offers against what earlier releases offered, as
-// recorded in compat/ of the repository. `make compat` runs it; compat/README.md says
-// what to do about a finding.
+// Command compat compares the source tree and its binary with the releases recorded in compat/.
+// Run it with `make compat`. See compat/README.md for how to resolve a finding.
 //
-//	compat                    compare with every release that is recorded
-//	compat -record NAME       record what the tree offers now under NAME
+//	compat                    compare with every recorded release
+//	compat -record NAME       record the tree as release NAME
 //
-// It promises that a green run means:
+// Apart from the exceptions in each release's allowed.txt, a successful run means:
 //
-//   - C1 A Go program that was written against any importable package
-//     of a release compiles, as far as apidiff can tell.
-//   - C2 A script's commands, flags, variables and settings are known, have their
-//     defaults, and lead to the same exit codes and members of JSON. Flags that no help
-//     names any more are tried.
-//   - C3 A client's requests are allowed and it finds every field of the answers, by
-//     docs/openapi.yaml, which the tests of the program hold to what it does.
-//   - C4 An alert finds its metric, with its type, its labels and their values.
+//   - C1 Go programs written against any importable package of a release still compile, as far as
+//     apidiff can determine.
+//   - C2 Commands, flags, environment variables and settings keep their names, defaults, exit codes
+//     and JSON fields. Flags hidden from the help text are checked by running them.
+//   - C3 Valid requests stay valid and responses keep their fields, according to docs/openapi.yaml.
+//   - C4 Metrics keep their names, types, labels and label values.
 //
-// The declarations are recorded as Go source and the rest as lines of text, so that no
-// record depends on the version of Go that wrote it.
-//
-// It is in the module of the tools, since the product needs none of what it imports.
-//
-// # Files
-//
-//	main.go      compares or records; what allowed.txt lets pass
-//	facts.go     what is a break
-//	declare.go   what Go programs can reach; programs.go whether they still compile
-//	commands.go  commands and flags; session.go what they answer; program.go runs them
-//	openapi.go   requests and answers
+// Declarations are recorded as Go source and everything else as lines of text, so recordings do
+// not depend on the Go version. The command is in the tools module to keep its dependencies out
+// of the product.
 package main

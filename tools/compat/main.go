@@ -163,8 +163,12 @@ func except(found []finding, allowed []byte) (rest []finding) {
 		}
 	}
 	for _, f := range found {
-		if _, ok := excused[f.key]; ok {
-			excused[f.key] = true
+		key := f.key
+		if _, listed := excused[key]; !listed {
+			key = f.groupKey()
+		}
+		if _, listed := excused[key]; listed {
+			excused[key] = true
 			continue
 		}
 		rest = append(rest, f)
@@ -175,4 +179,16 @@ func except(found []finding, allowed []byte) (rest []finding) {
 		}
 	}
 	return rest
+}
+
+// groupKey returns "package P * added" for a method added to an interface of package P, and the
+// finding's own key otherwise. Excusing the group for an old release hides no later addition,
+// because the comparison with the newest release reports it.
+func (f finding) groupKey() string {
+	rest, isPackage := strings.CutPrefix(f.key, "package ")
+	if !isPackage || f.text != "added" {
+		return f.key
+	}
+	path, _, _ := strings.Cut(rest, " ")
+	return "package " + path + " * added"
 }
