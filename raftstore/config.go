@@ -82,6 +82,13 @@ type Config struct {
 	// SupportedVersion is the newest active version this binary can follow.
 	SupportedVersion uint32
 
+	// Deprecated: Use MarkInterval, which takes precedence.
+	FloorInterval time.Duration
+	// Deprecated: Use SnapshotLogBytes, which takes precedence.
+	ImageLogBytes int64
+	// Deprecated: Use SnapshotsKept, which takes precedence.
+	ImagesKept int
+
 	// now reads the watchdog's time: a test's, or time.Now.
 	now func() time.Time
 	// patience is how long the answer of another node is waited for: a test's, or two
@@ -122,6 +129,9 @@ func (c Config) withDefaults() (Config, error) {
 	setDefault(&c.HeartbeatTimeout, defaultHeartbeatTimeout)
 	setDefault(&c.patience, 2*c.HeartbeatTimeout)
 	setDefault(&c.StallLimit, defaultStallLimit)
+	setDefault(&c.MarkInterval, c.FloorInterval)
+	setDefault(&c.SnapshotLogBytes, c.ImageLogBytes)
+	setDefault(&c.SnapshotsKept, c.ImagesKept)
 	setDefault(&c.MarkInterval, defaultMarkInterval)
 	setDefault(&c.SnapshotLogBytes, defaultSnapshotLogBytes)
 	setDefault(&c.SnapshotsKept, snapshotsKeptMin)

@@ -46,6 +46,9 @@ type GroupStatus struct {
 	LogBytes      int64 // applied since the newest snapshot
 	Snapshots     []SnapshotInfo
 	Spare         SnapshotInfo // no longer kept, its file is for the next snapshot to write over; none without bytes
+
+	// Deprecated: Use Snapshots.
+	Images []SnapshotInfo
 }
 
 // Status of the host and its open groups, in the order of their ids.
@@ -82,5 +85,6 @@ func (g *Group[R]) Status() GroupStatus {
 	s.Serves = s.Ready || !g.host.failStop.failed.Load() && s.Leader != "" && s.AgeKnown && s.Age < servedAgeMax
 	s.Members = g.memberStatus(s.State == raft.Leader.String(), last)
 	s.QueueCommands, s.QueueBytes = g.prop.depth()
+	s.Images = s.Snapshots
 	return s
 }

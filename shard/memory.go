@@ -15,8 +15,10 @@ type Memory struct {
 // Tables is the memory of each table, unused ends of chunks included; for extra blocks
 // and customers the bytes that were asked for.
 type Tables struct {
-	Codes     int64 // rows, texts, issues and the order of creation
-	Extras    int64
+	Codes  int64 // rows, texts, issues and the order of creation
+	Extras int64
+	// Deprecated: Use Extras.
+	Sides     int64
 	Customers int64 // rows and encrypted profiles
 	Uses      int64 // of codes by customers, and under limits beyond the code's own
 	Journal   int64 // records and the ways to them
@@ -40,6 +42,7 @@ func (s *Shard) Memory() Memory {
 	}
 	t := &m.Tables
 	t.Extras, t.Customers = s.extrasSeen.Load(), s.profilesSeen.Load()
+	t.Sides = t.Extras
 	for slot := range coupon.Slots {
 		p := s.rlock(uint16(slot))
 		s.slots[slot].measure(t)

@@ -179,10 +179,11 @@ func (p *pair) views() {
 			info, ok := s.Campaign(ordinal)
 			n := ca.sums
 			want := CampaignInfo{ca.Campaign, ca.fence, n.codes, n.redeemed, n.rolledBack, n.applied, n.appliedBack,
-				n.credits, n.creditsBack, n.creditsIn, n.creditsOut, 0, 0, 0}
+				n.credits, n.creditsBack, n.creditsIn, n.creditsOut, 0, 0, 0, 0, 0, 0}
 			for m, reserved := range map[Measure]*int64{MeasureUses: &want.ReservedUses, MeasureDiscount: &want.ReservedApplied, MeasureCredits: &want.ReservedCredits} {
 				*reserved = p.m.reservedUnder(modelMeter{campaign: ordinal, measure: m}, coupon.Hash{})
 			}
+			want.HeldUses, want.HeldApplied, want.HeldCredits = want.ReservedUses, want.ReservedApplied, want.ReservedCredits
 			if !ok || info != want {
 				p.t.Fatalf("campaign %d: %+v, want %+v", ordinal, info, want)
 			}

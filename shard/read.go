@@ -205,6 +205,8 @@ type CampaignInfo struct {
 	CreditsIn, CreditsOut int64
 	// Reserved by sessions: uses, discounts and credits.
 	ReservedUses, ReservedApplied, ReservedCredits int64
+	// Deprecated: Use ReservedUses, ReservedApplied and ReservedCredits.
+	HeldUses, HeldApplied, HeldCredits int64
 }
 
 // Campaign reads a campaign's counters, exact for what was applied here.
@@ -216,9 +218,11 @@ func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
 		return CampaignInfo{}, false
 	}
 	n, reserved := &c.Counters, &s.reservations
+	uses := reserved.meter(campaignMeter(ordinal, MeasureUses))
+	applied := reserved.meter(campaignMeter(ordinal, MeasureDiscount))
+	credits := reserved.meter(campaignMeter(ordinal, MeasureCredits))
 	return CampaignInfo{c.Campaign, c.fence, n.codes, n.redeemed, n.rolledBack, n.applied, n.appliedBack,
-		n.credits, n.creditsBack, n.creditsIn, n.creditsOut, reserved.meter(campaignMeter(ordinal, MeasureUses)),
-		reserved.meter(campaignMeter(ordinal, MeasureDiscount)), reserved.meter(campaignMeter(ordinal, MeasureCredits))}, true
+		n.credits, n.creditsBack, n.creditsIn, n.creditsOut, uses, applied, credits, uses, applied, credits}, true
 }
 
 // Fence is the catalog index below which an evaluation for a project and a

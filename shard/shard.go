@@ -21,6 +21,8 @@ type Config struct {
 	BudgetBytes int64
 	// Filter is told of every code before its creation is answered; may be nil.
 	BloomFilter BloomFilter
+	// Deprecated: Use BloomFilter, which takes precedence.
+	Filter BloomFilter
 	// Shards is in how many parts the memory is divided, rounded down to a power of two; 0 for the usual number. It is this
 	// node's own.
 	Shards int
@@ -115,6 +117,9 @@ type freedBlock struct {
 
 // New returns an empty shard. Close frees its memory.
 func New(cfg Config) *Shard {
+	if cfg.BloomFilter == nil {
+		cfg.BloomFilter = cfg.Filter
+	}
 	if cfg.BudgetBytes == 0 {
 		cfg.BudgetBytes = DefaultBudgetBytes
 	}

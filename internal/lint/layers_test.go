@@ -20,7 +20,7 @@ var layers = [][]string{
 	{"internal/heading", "internal/eventtypes"},
 	{"internal/questions"},
 	{"shard", "catalog", "promo", "bloom", "staff", "internal/pastorders"},
-	{"raftstore", "history"},
+	{"raftstore", "history", "filter"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
 	{"languages"},
 	{"engine/internal/core"},

@@ -36,6 +36,9 @@ type TCPConfig struct {
 	// before Open. Without it nobody is answered.
 	AnswerDiscovery func(ctx context.Context, who Caller, question []byte) (answer []byte, err error)
 	Logger          *slog.Logger
+
+	// Deprecated: Use AnswerDiscovery, which takes precedence.
+	Knocked func(ctx context.Context, who Caller, question []byte) (answer []byte, err error)
 }
 
 // Bounds of a TCP network.
@@ -83,6 +86,9 @@ var _ Network = (*TCP)(nil)
 
 // NewTCP listens. Discovery is answered at once, other connections after Open.
 func NewTCP(cfg TCPConfig) (*TCP, error) {
+	if cfg.AnswerDiscovery == nil {
+		cfg.AnswerDiscovery = cfg.Knocked
+	}
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}

@@ -1,0 +1,10 @@
+package network
+
+import "context"
+
+// Knock is the former name of Discover.
+//
+// Deprecated: Use Discover.
+func (t *TCP) Knock(ctx context.Context, address string, question []byte) (Caller, []byte, error) {
+	return t.Discover(ctx, address, question)
+}

@@ -1,0 +1,35 @@
+package shard
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+func TestDeprecatedEncodingsMatchTheFirstRelease(t *testing.T) {
+	t.Parallel()
+	if got := AppendSeal(nil, &Seal{Seq: 7}); string(got) != "\x07\x00\x00\x00\x00\x00\x00\x00" {
+		t.Errorf("AppendSeal = %x", got)
+	}
+	if got := AppendTune(nil, &Tune{Budget: 7, Generation: 2}); string(got) != "\x07\x00\x00\x00\x00\x00\x00\x00\x02\x00" {
+		t.Errorf("AppendTune = %x", got)
+	}
+	session := coupon.Hash{Hi: 1, Lo: 2}
+	rec := Record{Details: AppendTail(nil, TagSession, appendHash(nil, session))}
+	if got := SessionOf(&rec); got != session {
+		t.Errorf("SessionOf = %v, want %v", got, session)
+	}
+	if got := SessionOf(&Record{}); !got.IsZero() {
+		t.Errorf("SessionOf without a session = %v", got)
+	}
+}
+
+func TestDeprecatedFilterIsUsed(t *testing.T) {
+	t.Parallel()
+	filter := &struct{ Filter }{}
+	s := New(Config{Last: coupon.Slots - 1, Filter: filter})
+	defer s.Close()
+	if s.cfg.BloomFilter != filter {
+		t.Errorf("BloomFilter = %v", s.cfg.BloomFilter)
+	}
+}
