@@ -18,3 +18,15 @@ func TestDeprecatedEndpoints(t *testing.T) {
 		t.Errorf("Endpoints differs from Operations: %v", got)
 	}
 }
+
+func TestDeprecatedOpsEngine(t *testing.T) {
+	t.Parallel()
+	engine := newFake()
+	ops, err := NewOps(OpsConfig{Engine: engine})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if ops.engine != engine {
+		t.Error("the configured engine is not used")
+	}
+}

@@ -33,6 +33,10 @@ type OpsConfig struct {
 	Logger *slog.Logger
 	// Gatherer is what /metrics shows.
 	Gatherer prometheus.Gatherer
+	// Engine, if set, is passed to Operate, which must then not be called again.
+	//
+	// Deprecated: Call Ops.Operate, which lets the server start before the engine is open.
+	Engine Engine
 }
 
 // Ops serves operators: /livez, /readyz, /status, /audit, /digests, /metrics, /clock, /cluster, /debug/pprof/, and as
@@ -91,6 +95,9 @@ func NewOps(c OpsConfig) (*Ops, error) {
 		NoDefaultContentType:  true,
 		SecureErrorLogMessage: true,
 		CloseOnShutdown:       true,
+	}
+	if c.Engine != nil {
+		o.Operate(c.Engine)
 	}
 	return o, nil
 }
