@@ -26,7 +26,7 @@ var (
 	amountField   = []byte(`"gift":{"amount":`)
 	itemField     = []byte(`{"status":`)
 	nameOfLost    = []byte("outcome_unknown")
-	nameOfOdd     = []byte("malformed response")
+	nameOfOdd     = []byte("unreadable answer")
 )
 
 var errNoHTTP = errors.New("not an HTTP/1.1 response with a Content-Length")

@@ -168,8 +168,8 @@ func TestVerdicts(t *testing.T) {
 			t.Errorf("%s: %+v", body, v)
 		}
 	}
-	f(Redeem, 200, `{"redemptions":[{"id":"r_1","result":"FAILURE"}]}`, Unknown, "malformed response")
-	f(Redeem, 200, ``, Unknown, "malformed response")
+	f(Redeem, 200, `{"redemptions":[{"id":"r_1","result":"FAILURE"}]}`, Unknown, "unreadable answer")
+	f(Redeem, 200, ``, Unknown, "unreadable answer")
 	f(Redeem, 502, `<html>`, Unknown, "status 502")
 	f(Validate, 502, `<html>`, Failed, "status 502")
 	for key, class := range map[string]Class{wire.KeyQuantityExceeded: Refused, wire.KeyNotFound: Refused,
@@ -179,10 +179,10 @@ func TestVerdicts(t *testing.T) {
 	}
 	f(Validate, 200, `{"valid":true,"redeemables":[]}`, Succeeded, "")
 	f(Validate, 200, `{"valid":false,"redeemables":[{"result":{"error":{"key":"not_found"}}}]}`, Refused, "not_found")
-	f(Validate, 200, `{}`, Failed, "malformed response")
+	f(Validate, 200, `{}`, Failed, "unreadable answer")
 	f(Rollback, 200, `{"id":"rr_1","result":"SUCCESS"}`, Succeeded, "")
 	f(ListFirst, 200, `{"object":"list","vouchers":[{"id":"v_1"}]}`, Succeeded, "")
-	f(ListDeep, 200, `{"object":"list","vouchers":[]}`, Failed, "malformed response")
+	f(ListDeep, 200, `{"object":"list","vouchers":[]}`, Failed, "unreadable answer")
 }
 
 // Without this one refused item of a batch shifts the codes of the others, or a

@@ -156,16 +156,16 @@ func TestARestoreThatIsTriedLeavesThePlaceAlone(t *testing.T) {
 	w.shop().TenPercent("spring", "", "")
 	w.round()
 	r := w.restored("kept", "r1", 0).begin("kept")
-	r.refused("silent for 3m0s")
+	r.refused("idle for 3m0s")
 	w.advance(2 * 60_000)
 	w.round()
-	r.refused("silent for 1h0m0s", "other_server")
+	r.refused("idle for 1h0m0s", "other_server")
 	w.advance(59 * 60_000) // in which the server is upgraded
-	r.refused("silent for 1h0m0s", "other_server")
+	r.refused("idle for 1h0m0s", "other_server")
 	w.round()
 	w.warns()
 	w.advance(60 * 60_000)
-	r.refused("silent for 1h0m0s", "other_server")
+	r.refused("idle for 1h0m0s", "other_server")
 	w.advance(60 * 60_000) // it has ended
 	r.round()
 	r.warns()
@@ -249,7 +249,7 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 	w.refused("contains the backup", "other_server")
 	test.endRounds()
 	w.emptied()
-	w.refused("silent for 3m0s", "other_server")
+	w.refused("idle for 3m0s", "other_server")
 	w.advance(3 * 60_000)
 	w.round()
 
@@ -285,14 +285,14 @@ func TestAPlaceThatWasClearedOfAnotherServerGoesOn(t *testing.T) {
 		w.refused("cluster " + test.core.Host.ClusterID())
 		w.advance(60_000)
 		test.round()
-		w.refused("silent for 1h0m0s", "other_server")
+		w.refused("idle for 1h0m0s", "other_server")
 
 		test.endRounds()
 		w.deleted(wrong)
 		if restarts {
 			w = w.restarted("kept")
 		}
-		w.refused("silent for 3m0s", "other_server")
+		w.refused("idle for 3m0s", "other_server")
 		w.advance(3 * 60_000)
 		w.shop().Redeem("A", "")
 		w.round()

@@ -20,7 +20,7 @@ func TestDataWithoutItsIdentityIsRefused(t *testing.T) {
 	if err := fs.RemoveAll("data/log"); err != nil {
 		t.Fatal(err)
 	}
-	refuses(t, fs, ErrCorrupt, "data/images holds data")
+	refuses(t, fs, ErrCorrupt, "data/images contains data")
 }
 
 // Without it: ordinary starts after a kill are told as a loss, and a real one is overlooked.

@@ -102,7 +102,7 @@ func (v *verifiedBackup) text(t *table) {
 	}
 	if len(v.Problems) > 0 {
 		t.blank()
-		t.row("PIECE", "PROBLEM")
+		t.row("FILE", "PROBLEM")
 		for _, p := range v.Problems {
 			t.row(p.Piece, p.Problem)
 		}

@@ -69,7 +69,7 @@ func TestBenchWritesNowhereUnasked(t *testing.T) {
 		if r.code != codeUsage || !strings.Contains(r.err, "nothing was sent") || !strings.Contains(r.err, "--writes-to-this-server") || len(f.requests) > 0 {
 			t.Errorf("%s: %v", scenario, r)
 		}
-		if scenario == "gift-cards" && !strings.Contains(r.err, "campaigns: 3, codes: 30 (gift cards with 16500000.00 USD") {
+		if scenario == "gift-cards" && !strings.Contains(r.err, "campaigns: 3, codes: 30 (gift cards totalling 16500000.00 USD") {
 			t.Errorf("%v", r)
 		}
 	}

@@ -65,7 +65,7 @@ func (c *clusterCertsCmd) Run(a *app) error {
 	}{cluster, c.Dir, c.Nodes}
 	return a.show(out, func(t *table) {
 		t.field("Cluster", cluster)
-		t.field("Authority", c.path(authorityName, ".crt")+"; its key can sign a certificate for any node, so do not store it on the nodes")
+		t.field("CA", c.path(authorityName, ".crt")+"; its key can sign a certificate for any node, so do not store it on the nodes")
 		for _, node := range c.Nodes {
 			t.field(node, c.path(node, ".crt")+" "+c.path(node, ".key"))
 		}

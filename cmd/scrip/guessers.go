@@ -43,5 +43,5 @@ func (c *guessersForgetCmd) Run(a *app) error {
 	if err := cl.ForgetGuesser(a.ctx, c.ID); err != nil {
 		return err
 	}
-	return a.show(wire.Guesser{ID: c.ID, Object: "guesser"}, func(t *table) { t.field("Forgotten", c.ID) })
+	return a.show(wire.Guesser{ID: c.ID, Object: "guesser"}, func(t *table) { t.field("Unblocked", c.ID) })
 }

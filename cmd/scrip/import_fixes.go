@@ -20,7 +20,7 @@ type correction struct{ text, says, asks string }
 // Corrections that stand for several, of which one is chosen next: there are more than letters.
 const (
 	forProducts  = "products and quantities"
-	forOneFree   = "buy X, get one free"
+	forOneFree   = "one free of several"
 	forCustomers = "customers and stores"
 )
 

@@ -72,7 +72,7 @@ func TestALostServerComesBack(t *testing.T) {
 	restore(codeNotDone, "4 C redemption failed has no order, key or ID")
 	restore(codeNotDone, "Existing 2 Failed 1")
 	rest, err := os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv")
-	if want := "Order ID,Coupon,Order total,reason\n,C,500,has no order, key or ID\n"; err != nil || string(rest) != want {
+	if want := "Order ID,Coupon,Order total,reason\n,C,500,\"has no order, key or ID\"\n"; err != nil || string(rest) != want {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
 	list = write(t, "money.csv", "type,id,order_id,code,amount,refunded\nrefund,,o-0,CARD,\n,,o-00,CARD,500,500\nTOPUP,t-7,,CARD,250\n,,o-9,CARD,1200\nrefund,,o-9,CARD,200\nrefund,,o-8,CARD,5\n")
@@ -93,7 +93,7 @@ func TestALostServerComesBack(t *testing.T) {
 	list = write(t, "mend.csv", "type,order_id,code,order_total,amount\n,o-20,CARD,50,100\nrefund,o-20,CARD,,60\nrefund,o-20,CARD,,3.00\n,o-1,A,500,\n,o-1,A,500,\nvoid,o-21,CARD,,50\n")
 	restore(codeNotDone, "Existing 1 Redeemed 1 Refunded 1 Failed 3", "--yes")
 	rest, err = os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv")
-	if want := "\nrefund,o-20,CARD,,60,done, and has"; err != nil || !strings.Contains(strings.ReplaceAll(string(rest), `"`, ""), want) {
+	if want := "\nrefund,o-20,CARD,,60,done; keep this row"; err != nil || !strings.Contains(strings.ReplaceAll(string(rest), `"`, ""), want) {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
 	list = write(t, "mended.csv", "type,order_id,code,order_total,amount\nrefund,o-20,CARD,,40\nrefund,o-20,CARD,,60\n")

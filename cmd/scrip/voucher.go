@@ -126,7 +126,7 @@ func showVoucher(t *table, v *wire.Voucher, currency string) {
 	if l := v.LoyaltyCard; l != nil {
 		t.field("Balance", fmt.Sprintf("%d of %d points", l.Balance.Or(0), l.Points.Or(0)))
 		if n, ok := l.NextExpirationPoints.Get(); ok {
-			t.field("Ends", fmt.Sprintf("%d points with %s", n, l.NextExpirationDate))
+			t.field("Expiring", fmt.Sprintf("%d points on %s", n, l.NextExpirationDate))
 		}
 	}
 	showUses(t, v)

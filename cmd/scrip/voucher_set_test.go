@@ -115,7 +115,7 @@ func TestWhatSetSays(t *testing.T) {
 	f("Codes with their own limit or an earlier expiration keep it.", "own discount", "campaign", "set", "Sale", "--until", "2027-01-31", "--limit", "3")
 	f("Campaign Sale", "keep it", "campaign", "set", "Empty", "--until", "2027-01-31")
 	f("Campaign Sale", "keep it", "campaign", "set", "Sale", "--metadata", "a=b")
-	f("State disabled Notice Used up. Notice Codes with a limit", "enabled", "campaign", "set", "Sale", "--limit", "3", "--active", "false")
+	f("State disabled Notice Used up. Notice Codes with their own limit", "enabled", "campaign", "set", "Sale", "--limit", "3", "--active", "false")
 	f("State enabled", "Used up", "campaign", "set", "Sale", "--active", "true") // nothing else is sent
 	f("POST /v1/vouchers/CARD/balance", "unknown", "voucher", "set", "CARD", "--amount", "1000")
 	f(wire.KeyInvalidVoucher, "balance", "voucher", "set", "TEA", "--amount", "1000")

@@ -144,7 +144,7 @@ func TestWhoDoesNotBelongHereIsRefusedWithTheReason(t *testing.T) {
 	}
 	try("other", "b", "a", "node b belongs to cluster other, node a to cluster c")
 	try("c", "a", "x", "two have the same id")
-	try("c", "b", "x", "node a answers where node x was expected")
+	try("c", "b", "x", "reached node a, but expected node x")
 	h := hello{oldest: 8, newest: 9, node: "z", cluster: "c"}
 	if got := h.judge(Self{"c", "a"}, ""); !strings.Contains(got, "speaks versions 8 to 9") {
 		t.Error(got)
