@@ -6,13 +6,13 @@ import { join } from 'node:path'
 const header = '// A copy of connectors/node/src. Change it there.\n'
 const [folder] = process.argv.slice(2)
 if (!folder) {
-  console.error('embed: name the folder, such as src/connector')
+  console.error('embed: specify a directory, such as src/connector')
   process.exit(2)
 }
 const isCopy = (entry) => entry.isFile() && readFileSync(join(folder, entry.name), 'utf8').startsWith(header)
 const other = existsSync(folder) && readdirSync(folder, { withFileTypes: true }).find((entry) => !isCopy(entry))
 if (other) {
-  console.error(`embed: ${folder} has ${other.name}, which is no copy of the library. Name a folder of its own`)
+  console.error(`embed: ${folder} contains ${other.name}, which is not part of the library. Use a dedicated directory`)
   process.exit(1)
 }
 rmSync(folder, { recursive: true, force: true })

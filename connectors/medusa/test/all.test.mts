@@ -7,6 +7,7 @@ import { moved } from './moved.mts'
 import { orders } from './orders.mts'
 import { outages } from './outages.mts'
 import { pages } from './pages.mts'
+import { payments } from './payments.mts'
 import { scrip, startServers, stopServers, until } from './servers.mts'
 import { agreed, compared, figures, openShop, order, staff } from './shop.mts'
 import { situations } from './situations.mts'
@@ -22,6 +23,7 @@ describe('situations', situations)
 describe('carts', carts)
 describe('moved promotions', moved)
 describe('orders', orders)
+describe('payments', payments)
 describe('outages', outages)
 describe('pages', pages)
 

@@ -7,7 +7,7 @@ import { medusa, scrip, until, wire } from './servers.mts'
 import { agreed, balance, card, Cart, cents, code, edit, freeShipping, itemsOf, once, order, sent, staff, tenPercent, uses } from './shop.mts'
 
 /** The shop asks again after its pause. */
-async function back(): Promise<void> {
+export async function back(): Promise<void> {
   await scrip.start()
   const [cart, name] = [await Cart.of({ TEA: 1 }, { shipping: false }), await code(tenPercent)]
   await until('the shop to ask again', () => cart.type(name).catch((error) => assert.equal(error.code, 'scrip_unchecked')))
@@ -84,8 +84,8 @@ export function outages(): void {
 
     await medusa.start('--require', './next-version.js')
     const asked = wire.requests.length
-    assert.match((await staff('GET', 'scrip')).off, /knows Medusa 2\.21 and 2\.23, and this is 2\.99\.0/)
-    assert.match(readFileSync(medusa.log, 'utf8'), /The plugin for Scrip is switched off/)
+    assert.match((await staff('GET', 'scrip')).off, /supports Medusa 2\.21 and 2\.23, but the shop runs 2\.99\.0/)
+    assert.match(readFileSync(medusa.log, 'utf8'), /The Scrip plugin is disabled/)
     const plain = await (await (await Cart.of({ POT: 1 })).type('OWN')).type(name)
     assert.deepEqual([plain.codes, plain.total], [['OWN'], 2289])
     await plain.buy()

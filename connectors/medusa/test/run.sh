@@ -25,7 +25,7 @@ if ! node_fits; then
 	fi
 fi
 compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || fail "Medusa needs PostgreSQL: run scripts/system-deps.sh, or apt-get install postgresql"
-command -v chromium >/dev/null || fail "the pages for staff need a browser: run scripts/browser-deps.sh, or apt-get install chromium"
+command -v chromium >/dev/null || fail "the admin page tests need a browser: run scripts/browser-deps.sh, or apt-get install chromium"
 
 if ! [ node_modules/.package-lock.json -nt package-lock.json ]; then
 	npm ci "${quietly[@]}"

@@ -7,6 +7,7 @@ import http from 'node:http'
 import net from 'node:net'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { StripeStandIn } from '../../testing/stripe.mjs'
 
 // Answers of both APIs. The tests say what they expect of them.
 // oxlint-disable-next-line no-explicit-any
@@ -218,10 +219,12 @@ export class Medusa extends Program {
 export const postgres = new Postgres(await freePort())
 export const scrip = new Scrip(await freePort(), await freePort())
 export const medusa = new Medusa(await freePort())
+export const stripe = new StripeStandIn()
 const wirePort = await freePort()
 export const wire = new Wire(wirePort, scrip.url)
 
 export async function startServers(): Promise<void> {
+  medusa.env = { ...medusa.env, ...await stripe.start() }
   await postgres.start((url) => medusa.fill(url))
   await scrip.start()
   medusa.env = { ...medusa.env, ...scrip.shopKey(), SCRIP_SERVER: `http://127.0.0.1:${wirePort}`, DATABASE_URL: postgres.url('shop') }

@@ -101,9 +101,9 @@ export class Cart {
   ship = () => this.change('POST', '/shipping-methods', { option_id: known.shipping })
 
   /** Opens the payment page, and returns its session. */
-  async pay(outcome = 'captured'): Promise<Json> {
+  async pay(outcome = 'captured', provider = 'pp_till_test'): Promise<Json> {
     const { payment_collection: { id } } = await this.store('POST', 'payment-collections', { cart_id: this.now.id })
-    const answer = await this.store('POST', `payment-collections/${id}/payment-sessions?fields=*payment_sessions`, { provider_id: 'pp_till_test', data: { outcome } })
+    const answer = await this.store('POST', `payment-collections/${id}/payment-sessions?fields=*payment_sessions`, { provider_id: provider, data: { outcome } })
     return answer.payment_collection.payment_sessions[0]
   }
 

@@ -23,7 +23,7 @@ export interface Connection {
 const checkMillisMax = 3000
 // Campaigns begin and end by Scrip's clock. The header Date has whole seconds.
 const clocksApartMillisMax = 60_000
-const makeKey = 'Run `scrip keys shop` on the server of Scrip, put its three lines into the environment of the shop, and restart the shop.'
+const makeKey = 'Run `scrip keys shop` on the Scrip server, add the three variables to the shop environment, and restart the shop.'
 
 export async function checkConnection(
   address: Address, send: Transport, shop: { currencies: string[] }, settings: { timeoutMs: number; now: () => number },
@@ -44,19 +44,19 @@ export async function checkConnection(
 
   const findings = [...await rights(send), ...projectFindings(answer.body, currency, shop.currencies)]
   if (millis > settings.timeoutMs) {
-    findings.push(warning('slow', `Scrip took ${millis} ms, and a checkout waits ${settings.timeoutMs} ms. Run Scrip nearer to the shop, or raise timeoutMs.`))
+    findings.push(warning('slow', `Scrip took ${millis} ms, but the checkout timeout is ${settings.timeoutMs} ms. Run Scrip closer to the shop or increase timeoutMs.`))
   }
   const apart = Math.abs((answer.date ?? settings.now()) - settings.now())
   if (apart > clocksApartMillisMax) {
-    findings.push(warning('clocks', `The clocks of the shop and of Scrip are ${Math.round(apart / 1000)} s apart. Set both by a time server.`))
+    findings.push(warning('clocks', `The shop and Scrip clocks are ${Math.round(apart / 1000)} s apart. Synchronize both with NTP.`))
   }
   return result(findings, { millis, project: { name, currency } })
 }
 
 function failure(answer: Answer, url: string): Finding {
-  if (answer.status === 401) return error('unauthorized', `Scrip does not know this key. ${makeKey}`)
+  if (answer.status === 401) return error('unauthorized', `The API key is invalid. ${makeKey}`)
   if (answer.status === 403) return error('forbidden', `${explain(answer)} ${makeKey}`)
-  return error('away', `${url}: ${explain(answer)} Check that Scrip runs, and that the shop reaches this address. Sales go on, and orders are sent later.`)
+  return error('away', `${url}: ${explain(answer)} Check that Scrip is running and reachable. The shop keeps selling and sends orders later.`)
 }
 
 /** Both requests lack what they need, so they write nothing. Scrip looks at the rights first. */
@@ -65,24 +65,24 @@ async function rights(send: Transport): Promise<Finding[]> {
     send({ method: 'POST', path: '/v1/redemptions', body: { sold: true } }, checkMillisMax),
     send({ method: 'GET', path: '/v1/sold-beyond-limit?status=OPEN&limit=1' }, checkMillisMax),
   ])
-  if (sale.status === 403 || list.status === 403) return [error('forbidden', `This key may not write sales down. ${makeKey}`)]
-  if (list.status === 404) return [error('old_server', 'This version of Scrip cannot write down what a shop has sold. Upgrade Scrip.')]
+  if (sale.status === 403 || list.status === 403) return [error('forbidden', `The API key is not allowed to record sales. ${makeKey}`)]
+  if (list.status === 404) return [error('old_server', 'This version of Scrip cannot record completed sales. Upgrade Scrip.')]
   const open = Number(list.body.total ?? 0)
-  return open > 0 ? [warning('sold_beyond_limit', `Sales that went beyond the limit of a code or a card: ${open}. The console lists them under "Sold beyond the limit".`)] : []
+  return open > 0 ? [warning('sold_beyond_limit', `Sales that exceeded a code limit or gift card balance: ${open}. Review them in the console under "Over-limit sales".`)] : []
 }
 
 function projectFindings(project: Body, currency: string, currencies: readonly string[]): Finding[] {
   const findings: Finding[] = []
   const others = [...new Set(currencies.map((c) => c.toUpperCase()))].filter((c) => c !== currency)
   if (others.length > 0) {
-    findings.push(warning('currency', `The project counts in ${currency}, and the shop sells in ${others.join(', ')}. Percentages work there; amounts and gift cards `
-      + `only if they name that currency. If that is all that the shop sells in, make a project for it: scrip projects create shop --currency ${others[0]}`))
+    findings.push(warning('currency', `The project currency is ${currency}, but the shop sells in ${others.join(', ')}. Percentage discounts work; fixed amounts and gift cards `
+      + `must specify that currency. If the shop uses no other, create a project for it: scrip projects create shop --currency ${others[0]}`))
   }
   if (Number(project.evaluation ?? 1) < 2) {
-    findings.push(warning('evaluation', 'This project takes percentages off shipping, too. Change that in the settings of the console.'))
+    findings.push(warning('evaluation', 'This project also applies percentage discounts to shipping. You can change this in the console settings.'))
   }
   if (project.sessions_take_over !== true) {
-    findings.push(warning('sessions_take_over', 'A code in the cart on her phone keeps a customer from using it on her laptop. Switch on sessions_take_over of the project.'))
+    findings.push(warning('sessions_take_over', 'Customers cannot move a reserved code between their carts. Enable the project setting sessions_take_over.'))
   }
   return findings
 }

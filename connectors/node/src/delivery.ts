@@ -3,12 +3,12 @@
 //  D1  A request is stored before it is sent, and is sent again as it is until it has an answer. Only then is the next one computed.
 //  D2  Each write of the row names the version before it. Of two processes one goes on.
 
-import { newNote, type Note, noted, type Step } from './note'
+import { newNote, type Note, noted, type Said, type Step } from './note'
 import type { Scrip } from './scrip'
 import { nameOf, nextStep, type Policy } from './settle'
-import type { Order } from './shapes'
+import type { BeyondLimit, Order } from './shapes'
 import type { Row, Store } from './store'
-import { type Answer, explain, messageOf, refused, succeeded } from './wire'
+import { type Answer, type Body, explain, messageOf, refused, succeeded, withCode } from './wire'
 
 /** `away`: Scrip gave no answer, so other orders need not try now. `taken`: another process has the row. */
 export type Outcome = 'settled' | 'refused' | 'waiting' | 'away' | 'taken'
@@ -16,6 +16,7 @@ export type Outcome = 'settled' | 'refused' | 'waiting' | 'away' | 'taken'
 export interface Settings extends Policy {
   retryMs: number
   leaseMs: number
+  onBeyondLimit?: (sale: BeyondLimit) => unknown
 }
 
 // No order needs so many: thirty codes and cards are given back in some sixty.
@@ -54,6 +55,7 @@ export class Delivery {
     if (resumed) return resumed
     const order = await readOrder(this.row.ref)
     if (order) this.note = { ...this.note, orderId: order.id, placed: this.note.placed || order.status !== 'open' }
+    for (const warning of order?.warnings ?? []) this.warnOnce(warning)
     for (let steps = 0; steps < stepsMax; steps++) {
       const { step, problems } = this.next(order)
       if (!step) {
@@ -64,7 +66,7 @@ export class Delivery {
       const stopped = await this.begin(step)
       if (stopped) return stopped
     }
-    throw new Error(`it is not settled after ${stepsMax} requests`)
+    throw new Error(`it is still not synchronized after ${stepsMax} requests`)
   }
 
   /** Waiting would not mend an order whose figures cannot be true. The next mark has it read again. */
@@ -72,7 +74,7 @@ export class Delivery {
     try {
       return nextStep(order, this.note, this.settings)
     } catch (error) {
-      const problem = `The shop's order is wrong: ${messageOf(error)}.`
+      const problem = `The order data is invalid: ${messageOf(error)}.`
       this.scrip.log('error', `Scrip: order ${this.row.ref}: ${problem}`)
       return { problems: [problem] }
     }
@@ -110,10 +112,11 @@ export class Delivery {
     const givenBack = answer.body.key === 'already_rolled_back' && ['roll back', 'refund', 'return'].includes(effect.kind)
     if (succeeded(answer) || givenBack) {
       this.note = noted(this.note, effect, answer.body)
+      if ('cards' in effect) await this.reportBeyondLimit(answer.body, effect.cards)
       return undefined
     }
     if (refused(answer)) {
-      const problem = `Scrip refused to ${verbs[effect.kind]}: ${explain(answer)}`
+      const problem = `Scrip rejected the request to ${verbs[effect.kind]}: ${explain(answer)}`
       this.scrip.log('error', `Scrip: order ${this.note.orderId}: ${problem}`)
       this.note = { ...this.note, pending: undefined, refusals: { ...this.note.refusals, [nameOf(request)]: problem } }
       return undefined
@@ -124,12 +127,32 @@ export class Delivery {
     return this.wait(answer)
   }
 
+  private warnOnce(warning: string): void {
+    const { beyond, warned = [], orderId } = this.note
+    if (warned.includes(warning)) return
+    this.scrip.log('warn', `Scrip: order ${orderId}: ${warning}`)
+    this.note = { ...this.note, beyond: [...beyond, warning], warned: [...warned, warning] }
+  }
+
+  private async reportBeyondLimit(body: Body, cards: Said[]): Promise<void> {
+    const { orderId = '' } = this.note
+    for (const { code: full, amount, key = '' } of body.beyond_limit ?? []) {
+      const code = withCode(cards, full) ? `…${full.slice(-4)}` : full
+      this.scrip.log('warn', `Scrip: order ${orderId}: ${code} was sold beyond its limit (${key}). Review it in the Scrip console.`)
+      try {
+        await this.settings.onBeyondLimit?.({ ref: this.row.ref, orderId, code, amount, key })
+      } catch (error) {
+        this.scrip.log('error', `Scrip: order ${orderId}: onBeyondLimit failed: ${messageOf(error)}.`)
+      }
+    }
+  }
+
   private look(): Promise<Answer> {
     return this.scrip.send({ method: 'GET', path: `/v1/orders/${encodeURIComponent(this.note.orderId ?? '')}` }, this.timeout())
   }
 
   private async wait(answer: Answer): Promise<Outcome> {
-    const problem = `Will be sent again. ${explain(answer)}`
+    const problem = `Will be retried. ${explain(answer)}`
     if (this.row.attempts === 0) this.scrip.log('warn', `Scrip: order ${this.note.orderId}: ${problem}`)
     await this.save(this.later(problem))
     return answer.status === 423 || answer.status === 403 ? 'waiting' : 'away'
@@ -155,11 +178,11 @@ const verbs = {
   'redeem': 'redeem',
   'change': 'change the order',
   'refund': 'refund a gift card',
-  'roll back': 'give a code or a card back',
-  'return': 'take goods back',
-  'write': 'write the order down',
+  'roll back': 'roll back a redemption',
+  'return': 'record a return',
+  'write': 'record the order',
   'cancel': 'cancel the order',
-  'release': 'end a reservation',
+  'release': 'release a reservation',
 }
 
 /** Only their keys keep these from being done twice. The others say what is to be true. */

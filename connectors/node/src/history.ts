@@ -66,7 +66,7 @@ export async function bringAlong(scrip: Scrip, store: Store, history: History, o
     }
   } catch (error) {
     state = { ...state, stopped: messageOf(error) }
-    scrip.log('error', `Scrip: bringing along has stopped: ${state.stopped}`)
+    scrip.log('error', `Scrip: the history import stopped: ${state.stopped}`)
     if (read) await store.writeValue('bring-along', JSON.stringify(state)).catch((e: unknown) => scrip.log('error', `Scrip: ${messageOf(e)}`))
   }
   return progressOf(state)
@@ -87,7 +87,7 @@ async function advance(scrip: Scrip, history: History, part: Part, state: State,
     const failed = result?.failed_count ?? 0
     const [first] = result?.failed ?? []
     const such = first ? `, such as ${first.code ?? 'one'} (${first.reason})` : ''
-    const why = failed > 0 || job.status === 'FAILED' ? `Job ${state.job} has left ${part} out${such}. The console has it under "Jobs and files".` : state.refusal
+    const why = failed > 0 || job.status === 'FAILED' ? `Job ${state.job} skipped some ${part}${such}. See the job in the Scrip console.` : state.refusal
     return { ...state, job: undefined, refusal: why, [part]: count(0, failed) }
   }
   if (state.last) return { ...state, cursor: undefined, last: false, [part]: { ...state[part], done: true } }
@@ -96,7 +96,7 @@ async function advance(scrip: Scrip, history: History, part: Part, state: State,
   const sent = part === 'customers' ? await sendCustomers(scrip, await history.customers?.(state.cursor))
     : part === 'products' ? await sendProducts(scrip, await history.products?.(state.cursor))
       : await sendOrders(scrip, await history.orders?.(state.cursor, placed))
-  if (sent.next !== undefined && sent.next === state.cursor) throw new Error(`the cursor of the shop's ${part} does not move`)
+  if (sent.next !== undefined && sent.next === state.cursor) throw new Error(`the shop returned the same cursor twice for ${part}`)
   const refusal = sent.refusals[sent.refusals.length - 1] ?? state.refusal
   return { ...state, cursor: sent.next, last: sent.next === undefined, job: sent.job, refusal, [part]: count(sent.count, sent.refusals.length) }
 }
@@ -148,7 +148,7 @@ async function sendOrders(scrip: Scrip, page: Page<Order> = { items: [] }): Prom
 async function startJob(scrip: Scrip, path: string, list: readonly object[]): Promise<string | undefined> {
   if (list.length === 0) return undefined
   const { async_action_id: id } = bodyOf(await scrip.send({ method: 'POST', path, body: list }, requestMillisMax))
-  if (typeof id !== 'string') throw new Error(`the answer to ${path} names no job`)
+  if (typeof id !== 'string') throw new Error(`the response from ${path} has no job ID`)
   return id
 }
 

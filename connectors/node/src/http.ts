@@ -32,7 +32,7 @@ export function httpTransport(address: Address): Transport {
       resolve(answer)
     }
     // If the shop itself was busy until now, the answer may be there already. setImmediate lets it be read first.
-    const timer = setTimeout(() => setImmediate(finish, silence(`No answer within ${Math.round(timeoutMs)} ms.`)), timeoutMs)
+    const timer = setTimeout(() => setImmediate(finish, silence(`No response within ${Math.round(timeoutMs)} ms.`)), timeoutMs)
     const send = (first: boolean) => {
       const body = request.body === undefined ? undefined : JSON.stringify(request.body)
       const options = { method: request.method, agent, headers: headersOf(address, request, body) }
@@ -40,7 +40,7 @@ export function httpTransport(address: Address): Transport {
       attempt.on('error', (error: NodeJS.ErrnoException) => {
         // The server has closed a connection that lay idle. Each request of this library may be sent twice.
         if (!over && attempt.reusedSocket && error.code === 'ECONNRESET') return send(false)
-        finish(silence(`No answer: ${error.message || error.code}.`, first && neverSent.includes(error.code ?? '')))
+        finish(silence(`No response: ${error.message || error.code}.`, first && neverSent.includes(error.code ?? '')))
       })
       attempt.end(body)
       outgoing = attempt
@@ -70,15 +70,15 @@ function read(incoming: http.IncomingMessage, finish: (answer: Answer) => void):
   let bytes = 0
   incoming.on('data', (chunk: Buffer) => {
     bytes += chunk.length
-    if (bytes > answerBytesMax) finish(silence('The answer is too long.'))
+    if (bytes > answerBytesMax) finish(silence('The response is too large.'))
     else chunks.push(chunk)
   })
-  incoming.on('error', (error) => finish(silence(`The answer broke off: ${error.message}.`)))
+  incoming.on('error', (error) => finish(silence(`The response was interrupted: ${error.message}.`)))
   incoming.on('end', () => {
     const status = incoming.statusCode ?? 0
     const body = status === 204 ? {} : parsed(Buffer.concat(chunks).toString())
     const date = Date.parse(incoming.headers.date ?? '') || undefined
-    finish(body ? { status, body, date } : silence(`The answer is not one of Scrip (HTTP ${status}).`))
+    finish(body ? { status, body, date } : silence(`The response did not come from Scrip (HTTP ${status}).`))
   })
 }
 

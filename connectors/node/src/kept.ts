@@ -16,7 +16,7 @@ export function keptQuote(cart: Cart, last: Quote | null | undefined, language?:
   const fresh = last && (now === undefined || cart.placed || now - last.basis.at <= lastAnswerMillisMax)
   const known = fresh && last.basis.currency === cart.currency.toUpperCase() ? last : undefined
   // The basis stays that of Scrip's answer. So a line that shrinks and grows again has what it had.
-  const basis = known ? { ...known.basis, given: known.basis.given ?? known.discounts } : { ...basisOf(cart, 0), reserved: last?.basis.reserved ?? [] }
+  const basis = known ? { ...known.basis, reserved: [...known.basis.reserved], given: known.basis.given ?? known.discounts } : { ...basisOf(cart, 0), reserved: last?.basis.reserved ?? [] }
   const quote: Quote = { source: 'last', discounts: [], gifts: [], refused: [], basis }
   for (const code of cart.codes) {
     const had = withCode(known?.discounts, code) && withCode(basis.given, code)

@@ -66,13 +66,13 @@ export function sum(amounts: readonly number[]): number {
 
 /** JSON would turn NaN into null, which Scrip reads as "not said". */
 export function whole(amount: number, what = 'an amount'): number {
-  if (!Number.isSafeInteger(amount)) throw new RangeError(`${what} must be a whole number, and is ${amount}`)
+  if (!Number.isSafeInteger(amount)) throw new RangeError(`${what} must be a whole number, but is ${amount}`)
   return amount
 }
 
 function shifted(value: number | string, places: number): number {
   const parts = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/i.exec(String(value).trim())
-  if (!parts) throw new RangeError(`${JSON.stringify(String(value))} is no amount`)
+  if (!parts) throw new RangeError(`${JSON.stringify(String(value))} is not a valid amount`)
   const [, sign, before = '', after = '', exponent = '0'] = parts
   const point = before.length + Number(exponent) + places
   if (point < 0) return 0

@@ -22,8 +22,10 @@ export interface Note {
   cards: Taken[]
   /** Reservations that were used or ended. */
   sessions: string[]
-  /** What went beyond a limit, for staff. */
+  /** Messages that staff have not dismissed: sales beyond a limit, and the order's warnings. */
   beyond: string[]
+  /** The order's warnings that have been reported. */
+  warned?: string[]
   /** Why Scrip refused a request, by its digest. It is not sent again. */
   refusals: Record<string, string>
   /** Stored before it is sent. Until it has an answer, nothing else is sent for this order. */
@@ -103,7 +105,7 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
 
 function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, body: Body): Note {
   const { redemptions, beyond_limit: beyond = [] } = body
-  if (!Array.isArray(redemptions)) throw new Error('the answer to a redemption has no redemptions')
+  if (!Array.isArray(redemptions)) throw new Error('the response has no redemptions field')
   // A voucher that was named by its id comes back with its code. Answers have the order of the request.
   const unnamed = redemptions.filter((r) => ![...effect.codes, ...effect.cards].some((said) => sameCode(r.voucher?.code ?? '', said.code)))
   const taken = (said: Said): Taken => {

@@ -3,7 +3,7 @@
 import { Delivery, type Outcome } from './delivery'
 import type { Note } from './note'
 import type { Scrip } from './scrip'
-import type { Order } from './shapes'
+import type { BeyondLimit, Order } from './shapes'
 import { historyBefore, overlapMillis, type Page, type Store } from './store'
 import { messageOf } from './wire'
 
@@ -22,6 +22,8 @@ export interface OutboxOptions {
   retryMs?: number
   /** How long the row of a process that was killed rests: 30,000. */
   leaseMs?: number
+  /** Called when Scrip reports a sale beyond a limit. A crash or an order edit can repeat the call. Errors are logged. */
+  onBeyondLimit?: (sale: BeyondLimit) => unknown
 }
 
 export interface Drained {
@@ -95,7 +97,7 @@ export class Outbox {
       }
       await this.store.mark(ref)
     } catch (error) {
-      this.scrip.log('error', `Scrip: order ${ref} could not be marked: ${messageOf(error)}.`)
+      this.scrip.log('error', `Scrip: order ${ref} could not be queued: ${messageOf(error)}.`)
     }
     await this.drain()
   }
@@ -108,14 +110,14 @@ export class Outbox {
       for (let batch = 0; batch < batchesMax && goOn(); batch++) {
         const rows = await this.store.due(began, batchRows)
         if (rows.length === 0) break
-        const { keepCodesOfCancelled, retryMs = 1000, leaseMs = 30_000 } = this.options
-        const settings = { keepCodesOfCancelled, retryMs: Math.max(retryMs, 1), leaseMs, historyBefore: await historyBefore(this.store, began) }
+        const { retryMs = 1000, leaseMs = 30_000 } = this.options
+        const settings = { ...this.options, retryMs: Math.max(retryMs, 1), leaseMs, historyBefore: await historyBefore(this.store, began) }
         for (const row of rows) {
           if (goOn()) outcomes.push(await new Delivery(this.scrip, this.store, row, settings).run((ref) => this.shop.readOrder(ref)))
         }
       }
     } catch (error) {
-      this.scrip.log('error', `Scrip: the outbox cannot use its table: ${messageOf(error)}.`)
+      this.scrip.log('error', `Scrip: the outbox cannot access its table: ${messageOf(error)}.`)
     }
     const count = (...kinds: Outcome[]) => outcomes.filter((outcome) => kinds.includes(outcome)).length
     return { settled: count('settled'), waiting: count('waiting', 'away'), refused: count('refused') }
@@ -134,13 +136,13 @@ export class Outbox {
         const page: Page<string> = await this.shop.changedSince(since, cursor)
         for (const ref of page.items) await this.store.mark(ref)
         marked += page.items.length
-        if (page.next !== undefined && page.next === cursor) throw new Error('the cursor of the shop does not move')
+        if (page.next !== undefined && page.next === cursor) throw new Error('changedSince returned the same cursor twice')
         cursor = page.next
       } while (cursor !== undefined)
       // Only now: a look that broke off is repeated as a whole.
       await this.store.writeValue('reconciled', String(began))
     } catch (error) {
-      this.scrip.log('error', `Scrip: changed orders could not be looked through: ${messageOf(error)}.`)
+      this.scrip.log('error', `Scrip: could not scan for changed orders: ${messageOf(error)}.`)
     }
     return marked
   }

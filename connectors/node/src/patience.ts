@@ -1,12 +1,12 @@
-// How long a checkout waits for Scrip, and when it does not ask at all.
+// The timeout budget of a shop request, and the circuit breaker.
 
 import { silence, type Transport } from './http'
 import { type Answer, explain, refused, type Request, succeeded } from './wire'
 
 export type Log = (level: 'warn' | 'error', text: string) => void
 
-// One failure is an accident. After three in a row each further question would only make a customer wait.
 const failuresBeforePause = 3
+const firstPauseMillis = 1000
 
 /** What one request of the shop has asked and waited. */
 interface Scope {
@@ -44,11 +44,12 @@ export class Patience {
   }
 
   private async send(request: Request, scope: Scope): Promise<Answer> {
-    const { now, pauseMs, log } = this.settings
-    if (now() < this.pausedUntil) return silence('Not asked, after several failures.', true)
-    if (scope.millisLeft < 1) return silence('Not asked: this request has waited long enough.', true)
-    // After a pause one question finds out whether Scrip is back. The others do not wait beside it.
-    if (this.failures >= failuresBeforePause) this.pausedUntil = now() + pauseMs
+    const { now, log } = this.settings
+    if (now() < this.pausedUntil) return silence('Request skipped after repeated failures.', true)
+    if (scope.millisLeft < 1) return silence('Request skipped: the timeout is used up.', true)
+    const failuresBefore = this.failures
+    // After a pause, one request probes Scrip while the others keep failing fast.
+    this.pause()
     const allowed = scope.millisLeft
     const began = performance.now()
     const answer = await this.transport(request, allowed)
@@ -59,9 +60,19 @@ export class Patience {
       return answer
     }
     scope.millisLeft = 0
-    const pause = ++this.failures >= failuresBeforePause
-    if (pause) this.pausedUntil = now() + pauseMs
-    log('warn', `Scrip: ${explain(answer)} Carts keep their last answer${pause ? `, and nothing is asked for ${pauseMs / 1000} s` : ''}.`)
+    // Requests that were in flight together count as one failure.
+    if (this.failures !== failuresBefore) return answer
+    this.failures++
+    const millis = this.pause()
+    log('warn', `Scrip: ${explain(answer)} Carts use their last quote${millis > 0 ? `; the next attempt is in ${millis / 1000} s` : ''}.`)
     return answer
+  }
+
+  /** Opens the circuit if there have been enough failures, and returns for how long. */
+  private pause(): number {
+    if (this.failures < failuresBeforePause) return 0
+    const millis = Math.min(firstPauseMillis * 2 ** (this.failures - failuresBeforePause), this.settings.pauseMs)
+    this.pausedUntil = this.settings.now() + millis
+    return millis
   }
 }

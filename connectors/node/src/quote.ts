@@ -80,7 +80,7 @@ export function readQuote(cart: Cart, codes: readonly string[], body: Body, lang
     quote.gifts.push(...gifts)
     quote.discounts.push(withGifts(cart, discountOf(cart, code, result.discount, items), gifts))
   }
-  if (open.length > 0) throw new Error('it says nothing about a code')
+  if (open.length > 0) throw new Error('the response has no result for one of the codes')
   return quote
 }
 
@@ -107,7 +107,7 @@ function discountOf(cart: Cart, code: string, terms: Terms, items: readonly Item
   const shareOf = (at: number, most: number) => {
     const item = items[at]
     const share = whole(item?.total_applied_discount_amount ?? 0, 'a share')
-    if (!item || share < 0 || share > most) throw new Error(`its line ${at} is not that of the cart`)
+    if (!item || share < 0 || share > most) throw new Error(`line ${at} of the response does not match the cart`)
     return share
   }
   const bought = boughtLines(cart)

@@ -7,13 +7,13 @@ type Language = 'en' | 'de'
 
 const other = { en: 'This code cannot be used for this order.', de: 'Dieser Code kann für diese Bestellung nicht verwendet werden.' }
 const unknown = { en: 'This code is not valid.', de: 'Dieser Code ist nicht gültig.' }
-const usedUp = { en: 'This code has been used up.', de: 'Dieser Code ist aufgebraucht.' }
+const usedUp = { en: 'This code has reached its usage limit.', de: 'Dieser Code ist aufgebraucht.' }
 
 const sentences = new Map<string, Record<Language, string>>([
   ['unchecked', { en: 'This code cannot be checked at the moment. Please try again shortly.', de: 'Dieser Code kann gerade nicht geprüft werden. Bitte versuchen Sie es gleich noch einmal.' }],
   ['gift_card', { en: 'This is a gift card. Please enter it when you pay.', de: 'Das ist eine Geschenkkarte. Bitte geben Sie sie beim Bezahlen ein.' }],
   ['no_gift_card', { en: 'This code is not a gift card.', de: 'Dieser Code ist keine Geschenkkarte.' }],
-  ['duplicate', { en: 'You have entered this code already.', de: 'Sie haben diesen Code schon eingegeben.' }],
+  ['duplicate', { en: 'You have already entered this code.', de: 'Sie haben diesen Code schon eingegeben.' }],
   ['not_found', unknown],
   // Nobody is to learn that a guessed code is somebody's.
   ['customer_rules_violated', unknown],
@@ -23,15 +23,15 @@ const sentences = new Map<string, Record<Language, string>>([
   ['voucher_not_active_now', { en: 'This code is not valid at this time.', de: 'Dieser Code gilt zu dieser Zeit nicht.' }],
   ['quantity_exceeded', usedUp],
   ['budget_exceeded', usedUp],
-  ['gift_amount_exceeded', { en: 'There is not enough on this gift card.', de: 'Das Guthaben dieser Geschenkkarte reicht nicht.' }],
-  ['locked_by_session', { en: 'This code or its offer is reserved at the moment. Please try again later.', de: 'Dieser Code oder sein Angebot ist gerade reserviert. Bitte versuchen Sie es später noch einmal.' }],
-  ['missing_customer', { en: 'Please sign in or enter your e-mail address to use this code.', de: 'Bitte melden Sie sich an oder geben Sie Ihre E-Mail-Adresse ein, um diesen Code zu verwenden.' }],
-  ['missing_amount', { en: 'Please put something into your cart first.', de: 'Bitte legen Sie zuerst etwas in den Warenkorb.' }],
+  ['gift_amount_exceeded', { en: 'The balance of this gift card is too low.', de: 'Das Guthaben dieser Geschenkkarte reicht nicht.' }],
+  ['locked_by_session', { en: 'This code is currently reserved for another checkout. Please try again later.', de: 'Dieser Code ist gerade für eine andere Bestellung reserviert. Bitte versuchen Sie es später noch einmal.' }],
+  ['missing_customer', { en: 'Please sign in or enter your email address to use this code.', de: 'Bitte melden Sie sich an oder geben Sie Ihre E-Mail-Adresse ein, um diesen Code zu verwenden.' }],
+  ['missing_amount', { en: 'Please add an item to your cart first.', de: 'Bitte legen Sie zuerst etwas in den Warenkorb.' }],
   ['currency_mismatch', { en: 'This code is for another currency.', de: 'Dieser Code gilt für eine andere Währung.' }],
-  ['no_effect', { en: 'This code takes nothing off this order.', de: 'Dieser Code macht diese Bestellung nicht günstiger.' }],
-  ['pin_required', { en: 'Please enter the PIN of this card.', de: 'Bitte geben Sie die PIN dieser Karte ein.' }],
-  ['wrong_pin', { en: 'The PIN is wrong.', de: 'Die PIN ist falsch.' }],
-  ['pin_attempts_exceeded', { en: 'The PIN was wrong too often. Please try again later.', de: 'Die PIN war zu oft falsch. Bitte versuchen Sie es später noch einmal.' }],
+  ['no_effect', { en: 'This code gives no discount on this order.', de: 'Dieser Code ergibt für diese Bestellung keinen Rabatt.' }],
+  ['pin_required', { en: 'Please enter the PIN for this card.', de: 'Bitte geben Sie die PIN dieser Karte ein.' }],
+  ['wrong_pin', { en: 'The PIN is incorrect.', de: 'Die PIN ist falsch.' }],
+  ['pin_attempts_exceeded', { en: 'Too many incorrect PIN attempts. Please try again later.', de: 'Die PIN wurde zu oft falsch eingegeben. Bitte versuchen Sie es später noch einmal.' }],
 ])
 
 const passingKeys = [

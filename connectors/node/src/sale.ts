@@ -60,19 +60,19 @@ export function needsRounding(order: Order, line: OrderLine): boolean {
 
 export function checkFigures(order: Order): void {
   const within = (value: number, most: number, what: string) => {
-    if (whole(value, what) < 0 || value > most) throw new RangeError(`${what} is ${value}, and must be from 0 to ${most}`)
+    if (whole(value, what) < 0 || value > most) throw new RangeError(`${what} is ${value}, but must be from 0 to ${most}`)
   }
   const any = Number.MAX_SAFE_INTEGER
   within(order.total, any, 'the total')
   within(sum(order.discounts.map((d) => d.shipping)), order.shipping ?? 0, 'the discount on shipping')
   for (const line of order.lines.filter((l) => l.quantity !== 0)) {
     within(line.amount, any, `the amount of line ${line.id}`)
-    within(line.returned ?? 0, line.quantity, `what came back of line ${line.id}`)
+    within(line.returned ?? 0, line.quantity, `the returned quantity of line ${line.id}`)
     within(sum(order.discounts.map((d) => d.lines[line.id] ?? 0)), line.amount, `the discount on line ${line.id}`)
   }
   for (const discount of order.discounts) {
     const parts = sum(order.lines.map((line) => discount.lines[line.id] ?? 0)) + discount.shipping
-    if (parts !== discount.amount) throw new RangeError(`a code takes off ${discount.amount}, but its lines and shipping have ${parts}`)
+    if (parts !== discount.amount) throw new RangeError(`a discount's amount is ${discount.amount}, but its lines and shipping add up to ${parts}`)
   }
   for (const card of order.cards ?? []) within(card.refunded ?? 0, whole(card.amount), `the refund of card payment ${card.id}`)
 }

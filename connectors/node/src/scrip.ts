@@ -8,15 +8,24 @@ import { type Log, Patience } from './patience'
 import { dryChange, mayBeCode, orderOf, readQuote, sortOut, validation, verdictsOf } from './quote'
 import { refusal, tagOf } from './reasons'
 import type { CardPayment, Cart, Minor, Quote, Refusal } from './shapes'
+import { type Reservation, UnconfirmedReservations } from './unconfirmed'
 import {
-  type Answer, customerOf, digest, endSession, explain, folded, messageOf, refused, type Request, session, succeeded, voucher, withCode,
+  type Answer, customerOf, digest, endReservation, endSession, explain, folded, messageOf, refused, type Request, reservationEnd, session, succeeded,
+  voucher, withCode,
 } from './wire'
 
 export interface Options extends Address {
   /** All that one request of the shop waits for Scrip: 300. */
   timeoutMs?: number
-  /** After three failures in a row nothing is asked for so long: 30,000. */
+  /** The circuit breaker's longest pause: 30,000. It starts at one second after three consecutive failures, and doubles. */
   pauseMs?: number
+  /** During an outage, these codes apply only while they are reserved. Others apply for up to 24 hours. Default: none. */
+  requireReservation?: boolean | ((code: string) => boolean)
+  /**
+   * Returns the codes and gift cards that a stored cart or its order uses. If set, any other code that a timed-out request may
+   * have reserved is released as soon as Scrip responds again.
+   */
+  codesInUse?: (cartId: string) => Promise<string[]>
   /** The console, if absent. */
   log?: Log
   now?: () => number
@@ -42,6 +51,9 @@ export interface Card {
 
 export type Hold = { ok: true; payment: CardPayment; balance: Minor } | { ok: false; refusal: Refusal }
 
+// Bounds a stored quote while a customer tries one code after another during an outage.
+const reservedMax = 60
+
 /** Reads what `scrip keys shop` prints. If something is missing Scrip counts as away, and `check` says why. */
 export function optionsFromEnv(env: Record<string, string | undefined> = process.env): Options {
   return { url: env.SCRIP_SERVER?.trim() ?? '', appId: env.SCRIP_APP_ID?.trim() ?? '', token: env.SCRIP_APP_TOKEN?.trim() ?? '' }
@@ -53,7 +65,10 @@ export class Scrip {
   readonly now: () => number
   /** Any request, without the pause and the timeout of a checkout. */
   readonly send: Transport
+  /** Applies `Options.requireReservation`. */
+  readonly requiresReservation: (code: string) => boolean
   private readonly patience: Patience
+  private readonly unconfirmed?: UnconfirmedReservations
   private readonly connection: (shop: { currencies: string[] }) => Promise<Connection>
 
   constructor(options: Options) {
@@ -62,6 +77,9 @@ export class Scrip {
     this.send = options.transport ?? httpTransport(options)
     const settings = { timeoutMs: options.timeoutMs ?? 300, pauseMs: options.pauseMs ?? 30_000, now: this.now, log: this.log }
     this.patience = new Patience(this.send, settings)
+    const { requireReservation = false, codesInUse } = options
+    this.requiresReservation = typeof requireReservation === 'function' ? requireReservation : () => requireReservation
+    this.unconfirmed = codesInUse && new UnconfirmedReservations(this.send, { ...settings, codesInUse })
     this.connection = (shop) => checkConnection(options, this.send, shop, settings)
   }
 
@@ -71,6 +89,8 @@ export class Scrip {
     const { asked, refused: unasked } = sortOut(cart.codes, asking.language)
     const answered = await this.guarded('a cart', () => this.answered(cart, asked, scoped))
     const quote = answered ?? this.kept({ ...cart, codes: asked }, asking)
+    // The request may have arrived. The next quote releases what the cart no longer has.
+    if (!answered && !cart.placed) quote.basis.reserved = [...new Set([...quote.basis.reserved, ...asked])].slice(-reservedMax)
     return { ...quote, refused: [...quote.refused, ...unasked], ...!answered && cart.placed ? { unanswered: true } : {} }
   }
 
@@ -102,11 +122,14 @@ export class Scrip {
     const ask = (request: Request, subject = cart.id) => this.patience.ask(request, subject, asking.scope)
     let quote: Quote = { source: 'scrip', discounts: [], gifts: [], refused: [], basis: basisOf(cart, this.now()) }
     if (codes.length > 0) {
+      const sentAt = this.now()
+      const reservations = cart.placed ? [] : codes.map((code) => ({ cartId: cart.id, session: cart.id, code }))
       let answer = cart.placed && cart.orderId ? await ask(dryChange(cart, cart.orderId, codes, asking.language), `${cart.id}:change`) : undefined
       // An order without redemptions cannot be changed, and a change names one refused code only.
-      if (!answer || refused(answer) || answer.status === 423) answer = await ask(validation(cart, codes, asking.language))
+      if (!answer || refused(answer) || answer.status === 423) answer = await this.reserve(reservations, () => ask(validation(cart, codes, asking.language)))
       if (!this.usable(answer)) return undefined
       quote = readQuote(cart, codes, answer.body, asking.language, this.now())
+      quote.basis.reservedUntil = reservationEnd(answer.body, sentAt)
     }
     if (cart.placed) return this.asSold(cart, codes, quote, asking)
 
@@ -118,9 +141,20 @@ export class Scrip {
       return quote
     }
     for (const code of quote.basis.reserved.filter((held) => quote.refused.some((r) => r.code === held))) {
-      await ask({ method: 'DELETE', path: `/v1/vouchers/${encodeURIComponent(code)}/sessions/${encodeURIComponent(cart.id)}` }, `${cart.id}:end:${code}`)
+      await ask(endReservation(cart.id, code), `${cart.id}:end:${code}`)
     }
     return quote
+  }
+
+  /** Sends a validation, and tracks its reservations if the outcome is unknown. */
+  private async reserve(reservations: Reservation[], validate: () => Promise<Answer>): Promise<Answer> {
+    // A pending release must not undo this attempt.
+    const pending = reservations.filter((reservation) => this.unconfirmed?.remove(reservation))
+    const answer = await validate()
+    if (succeeded(answer)) return answer
+    const mayHaveReserved = !refused(answer) && answer.body.outcome !== 'not_done'
+    for (const reservation of mayHaveReserved ? reservations : pending) this.unconfirmed?.add(reservation)
+    return answer
   }
 
   /** A placed order never loses a code that it was sold with, such as one that went beyond its limit. */
@@ -132,9 +166,11 @@ export class Scrip {
 
   private kept(cart: Cart, { last, language }: Asking & { last?: Quote | null }): Quote {
     try {
-      return keptQuote(cart, last, language, this.now())
+      const expired = last && !cart.placed && this.now() >= (last.basis.reservedUntil ?? 0)
+      const usable = expired ? { ...last, discounts: last.discounts.filter(({ code }) => !this.requiresReservation(code)) } : last
+      return keptQuote(cart, usable, language, this.now())
     } catch (error) {
-      this.log('error', `Scrip: the last answer for cart ${cart.id} cannot be used: ${messageOf(error)}.`)
+      this.log('error', `Scrip: the last quote for cart ${cart.id} cannot be used: ${messageOf(error)}.`)
       const unchecked = cart.codes.map((code) => refusal(code, { key: 'unchecked' }, language))
       return { source: 'last', discounts: [], gifts: [], refused: unchecked, basis: { currency: '', at: 0, lines: {}, reserved: [] } }
     }
@@ -143,7 +179,7 @@ export class Scrip {
   private async held(cart: Omit<Cart, 'codes'>, card: Card, asking: Asking & { scope: object }): Promise<Hold | undefined> {
     const no = (key: string): Hold => ({ ok: false, refusal: refusal(card.code, { key }, asking.language) })
     if (!mayBeCode(card.code)) return no('not_found')
-    if (whole(card.due, 'what is due') <= 0) return no('no_effect')
+    if (whole(card.due, 'the amount due') <= 0) return no('no_effect')
     const id = card.id ?? digest(`${cart.id}:${folded(card.code)}`)
     const key = `${cart.id}:card:${id}`
     // Without the order's number, and with `due` as its amount: the shop knows best what is left to pay.
@@ -153,22 +189,25 @@ export class Scrip {
       session: session(key, cart.paying ?? true),
       order: { ...orderOf(cart), amount: card.due },
     }
-    const answer = await this.patience.ask({ method: 'POST', path: '/v1/validations', language: tagOf(asking.language), body }, key, asking.scope)
+    const request: Request = { method: 'POST', path: '/v1/validations', language: tagOf(asking.language), body }
+    const sentAt = this.now()
+    const answer = await this.reserve([{ cartId: cart.id, session: key, code: card.code }], () => this.patience.ask(request, key, asking.scope))
     if (refused(answer) && answer.body.field?.endsWith('pin')) return no('wrong_pin')
     if (!this.usable(answer)) return undefined
     const [verdict] = verdictsOf(answer.body)
-    if (!verdict) throw new Error('it says nothing about the card')
+    if (!verdict) throw new Error('the response has no result for the gift card')
     const { result } = verdict
     if (verdict.status !== 'APPLICABLE') return { ok: false, refusal: refusal(card.code, result?.error ?? result?.details ?? {}, asking.language) }
     if (result?.gift && result.gift.credits > 0) {
-      return { ok: true, payment: { id, code: card.code, amount: Math.min(whole(result.gift.credits), card.due), session: key }, balance: result.gift.balance }
+      const amount = Math.min(whole(result.gift.credits), card.due)
+      return { ok: true, payment: { id, code: card.code, amount, session: key, reservedUntil: reservationEnd(answer.body, sentAt) }, balance: result.gift.balance }
     }
     await this.patience.ask(endSession(key), key, asking.scope)
     return no(result?.gift ? 'gift_amount_exceeded' : 'no_gift_card')
   }
 
   private usable(answer: Answer): boolean {
-    if (refused(answer)) this.log('error', `Scrip has refused a question of the shop: ${explain(answer)}`)
+    if (refused(answer)) this.log('error', `Scrip rejected a request: ${explain(answer)}`)
     return succeeded(answer)
   }
 
@@ -176,7 +215,7 @@ export class Scrip {
     try {
       return await work()
     } catch (error) {
-      this.log('error', `Scrip: the question about ${what}, or the answer to it, is wrong: ${messageOf(error)}.`)
+      this.log('error', `Scrip: invalid request or response for ${what}: ${messageOf(error)}.`)
       return undefined
     }
   }

@@ -70,7 +70,9 @@ function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generat
   yield* redemptions(order, placed, cards, note)
   if (order.status !== 'open' && (note.written === undefined || hasRedemptions(note))) yield* write(order, note, policy)
   yield* returns(order, note)
-  yield* releases((order.cards ?? []).map((card) => card.session), note)
+  // No redemption ends the session of an order without codes, but a timed-out validation may have reserved one.
+  const unredeemed = order.status !== 'open' && order.discounts.length === 0 && !isPast(order, note, policy)
+  yield* releases([unredeemed ? order.cartId : undefined, ...(order.cards ?? []).map((card) => card.session)], note)
 }
 
 function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step> {
@@ -82,7 +84,7 @@ function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step
   }
   // Whether or not the project rolls cancelled orders back by itself: Scrip gives nothing back twice.
   yield* live([...note.cards, ...policy.keepCodesOfCancelled ? [] : note.codes]).map((taken) => rollBack(taken, note))
-  yield* releases([order.discounts.length > 0 ? order.cartId : undefined, ...(order.cards ?? []).map((card) => card.session)], note)
+  yield* releases([isPast(order, note, policy) ? undefined : order.cartId, ...(order.cards ?? []).map((card) => card.session)], note)
 }
 
 /** What was ordered, and by whom, for an order that is cancelled before Scrip has heard of it. */
@@ -195,7 +197,7 @@ function* releases(keys: readonly (string | undefined)[], note: Note): Generator
 }
 
 function rollBack(taken: Taken & { redemption: string }, note: Note): Step {
-  const request = post(`/v1/redemptions/${taken.redemption}/rollback`, { reason: 'Given back by the shop' }, note)
+  const request = post(`/v1/redemptions/${taken.redemption}/rollback`, { reason: 'Rolled back by the shop' }, note)
   return { request, effect: { kind: 'roll back', redemption: taken.redemption } }
 }
 

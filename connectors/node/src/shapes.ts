@@ -111,6 +111,8 @@ export interface QuoteBasis {
   lines: Record<string, [number, Minor]>
   /** The codes that the cart may have reserved. */
   reserved: string[]
+  /** When the reservation of the accepted codes expires, by the shop's clock. */
+  reservedUntil?: number
   /** The discounts as Scrip gave them, once they are kept for another cart. */
   given?: Discount[]
 }
@@ -124,6 +126,8 @@ export interface CardPayment {
   amount: Minor
   /** The reservation. */
   session?: string
+  /** When the reservation expires, in Unix milliseconds by the shop's clock. After that, the card needs a new hold to pay. */
+  reservedUntil?: number
   /** All that the shop has refunded to the card so far. A payment that was cancelled has `amount` here, or is left out. */
   refunded?: Minor
 }
@@ -158,6 +162,20 @@ export interface Order extends Basket {
   cards?: CardPayment[]
   /** Shipping and fees were refunded. */
   restReturned?: boolean
+  /** Messages for staff. Each is logged once, and stays in the row's `problem` until `Outbox.retry` dismisses it. */
+  warnings?: string[]
+}
+
+/** The part of a sale that a code or gift card did not cover. */
+export interface BeyondLimit {
+  /** The order's outbox row. */
+  ref: string
+  orderId: string
+  /** A gift card is masked, as in `…1234`. */
+  code: string
+  amount: Minor
+  /** Scrip's error key, such as `quantity_exceeded`. */
+  key: string
 }
 
 export interface Product {

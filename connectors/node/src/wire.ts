@@ -37,6 +37,7 @@ export interface Body extends Fault {
   inapplicable_redeemables?: Verdict[]
   skipped_redeemables?: Verdict[]
   redemptions?: Redemption[]
+  session?: { ttl: number; ttl_unit: string }
   beyond_limit?: (Fault & { code: string; amount: Minor })[]
   [field: string]: unknown
 }
@@ -119,6 +120,16 @@ export function endSession(key: string): Request {
   return { method: 'DELETE', path: `/v1/sessions/${encodeURIComponent(key)}` }
 }
 
+export function endReservation(key: string, code: string): Request {
+  return { method: 'DELETE', path: `/v1/vouchers/${encodeURIComponent(code)}/sessions/${encodeURIComponent(key)}` }
+}
+
+/** When the granted reservation expires. Counting from `sentAt` makes it independent of Scrip's clock. */
+export function reservationEnd({ session: granted }: Body, sentAt: number): number {
+  // A request without a unit is answered in seconds or milliseconds.
+  return sentAt + (granted?.ttl ?? 0) * (granted?.ttl_unit === 'SECONDS' ? 1000 : 1)
+}
+
 /** Scrip answers with its own spelling of a code. Shoppers type capitals, and blanks around it, as they like. */
 export function sameCode(a: string, b: string): boolean {
   return folded(a) === folded(b)
@@ -155,7 +166,7 @@ export function refused(answer: Answer): boolean {
 /** For staff and logs. */
 export function explain({ status, body }: Answer): string {
   const text = [body.message, body.details].filter(Boolean).join(' ')
-  return status === 0 ? text : `${text || 'The answer is not one of Scrip.'} (${body.key ?? `HTTP ${status}`})`
+  return status === 0 ? text : `${text || 'The response did not come from Scrip.'} (${body.key ?? `HTTP ${status}`})`
 }
 
 /** Not all that is thrown is an Error: workflows and GraphQL throw plain objects. */

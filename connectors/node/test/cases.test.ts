@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { cardShares, digitsOf, reason, split, toMinor } from '../src'
 import { root, Server } from './server'
-import { cases, live, replay } from './stories'
+import { cases, live, replay, withoutWording } from './stories'
 
 test('currencies have the digits that the server counts', () => {
   const generated = readFileSync(join(root, 'web/src/currency-digits.ts'), 'utf8')
@@ -33,6 +33,6 @@ test('the server answers as the file says', async (t) => {
   const server = await Server.open()
   t.after(() => server.close())
   for (const story of cases.stories) {
-    await t.test(story.name, async () => assert.deepEqual(await live(story, server), story))
+    await t.test(story.name, async () => assert.deepEqual(withoutWording(await live(story, server)), withoutWording(story)))
   }
 })

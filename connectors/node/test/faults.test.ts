@@ -61,7 +61,7 @@ test('up, standing still, killed, back: the customer keeps her discount, and it 
     assert.deepEqual([last.source, last.discounts[0]?.lines, last.refused[0]?.key], ['last', { 1: 600 }, 'unchecked'])
   }
   assert.deepEqual(s.waits, [300, 300, 300, 300], 'three requests wait once each, and then none')
-  assert.match(s.logged.join('\n'), /No answer within 300 ms.*nothing is asked for 30 s/)
+  assert.match(s.logged.join('\n'), /No response within 300 ms.*next attempt is in 1 s/)
 
   s.orders.set('storm', sold('storm', 'STORM'))
   await s.store.mark('storm')
@@ -72,7 +72,7 @@ test('up, standing still, killed, back: the customer keeps her discount, and it 
   s.clock += 60_000
   assert.equal((await s.scrip.holdCard(cart, { code: 'CARD', due: 100 })).ok, false)
   assert.deepEqual(await s.outbox.drain(), { settled: 0, waiting: 1, refused: 0 })
-  assert.match((await s.row('storm')).problem ?? '', /Will be sent again.*ECONNREFUSED/)
+  assert.match((await s.row('storm')).problem ?? '', /Will be retried.*ECONNREFUSED/)
   assert.deepEqual((await s.scrip.check({ currencies: [] })).findings.map((f) => f.key), ['away'])
 
   await server.start()
@@ -129,7 +129,7 @@ test('whatever answers in place of Scrip, and whatever the cart says, the code i
   }
   const s = shop()
   assert.equal((await s.scrip.quote({ ...cartWith('X'), lines: [{ ...pot, amount: 59.99 }] })).refused[0]?.key, 'unchecked')
-  assert.match(s.logged.join(), /the amount of line 1 must be a whole number, and is 59.99/)
+  assert.match(s.logged.join(), /the amount of line 1 must be a whole number, but is 59.99/)
   assert.equal((await s.scrip.quote(cartWith('X'), { last: JSON.parse('{"of": "another version"}') })).refused.length, 1)
 })
 
@@ -200,8 +200,8 @@ test('a wrong order is shown and holds up no other, and staff send a refused one
   s.orders.set('right', sold('right', 'SHOWN'))
   await s.outbox.reconcile()
   assert.deepEqual(await s.outbox.drain(), { settled: 1, waiting: 0, refused: 2 })
-  assert.match((await s.row('wrong')).problem ?? '', /the discount on line 1 is 600, and must be from 0 to 599/)
-  assert.match((await s.row('odd')).problem ?? '', /Scrip refused to redeem: .*colour/)
+  assert.match((await s.row('wrong')).problem ?? '', /the discount on line 1 is 600, but must be from 0 to 599/)
+  assert.match((await s.row('odd')).problem ?? '', /Scrip rejected the request to redeem: .*colour/)
 
   await server.api(`${schemas}/${schema.id}`, { allow_defined_only: false }, 'PUT')
   await s.outbox.retry('odd')
@@ -211,7 +211,7 @@ test('a wrong order is shown and holds up no other, and staff send a refused one
 test('the example of the README prints what its comments say', async () => {
   await tenPerCent('HELLO')
   const example = /```js\n(.*?)```/s.exec(readFileSync(join(root, 'connectors/node/README.md'), 'utf8'))?.[1] ?? assert.fail('no example')
-  const program = example.replace('optionsFromEnv())', `{ ...optionsFromEnv(), timeoutMs: ${patientMs} })`)
+  const program = example.replace('optionsFromEnv(),', `optionsFromEnv(), timeoutMs: ${patientMs},`)
   const env = { SCRIP_SERVER: server.shop.url, SCRIP_APP_ID: server.shop.appId, SCRIP_APP_TOKEN: server.shop.token }
   const printed = execFileSync(process.execPath, ['-e', program], { env, cwd: join(root, 'connectors/node'), encoding: 'utf8' })
   assert.equal(printed, [...example.matchAll(/\) \/\/ (.*\n)/g)].map(([, said]) => said).join(''))
@@ -249,7 +249,7 @@ test('history comes along page by page, goes on after a failure, and makes its c
   assert.equal((await bringAlong(s.scrip, s.store, history, { forMs: patientMs })).problem, 'the database is away')
   broken = false
   const counts = { customers: { sent: 2, failed: 0, done: true }, products: { sent: 1, failed: 0, done: true }, orders: { sent: 3, failed: 1, done: true } }
-  const want = { done: true, problem: 'Order old-3: the total must be a whole number, and is NaN.', ...counts }
+  const want = { done: true, problem: 'Order old-3: the total must be a whole number, but is NaN.', ...counts }
   assert.deepEqual(await bringAlong(s.scrip, s.store, history, { forMs: patientMs }), want)
   assert.deepEqual(await bringAlong(s.scrip, s.store, history, { forMs: patientMs, again: true }), want)
   assert.deepEqual(await broughtAlong(s.store), want)

@@ -1,5 +1,5 @@
 // npm run record: writes into connectors/cases.json the requests that the library sends, and what bin/scrip answers.
-// What a step wants is not recorded: a story that does not give it fails here.
+// A step's expected result is checked, not recorded, except for the wording of its messages.
 
 import { writeFileSync } from 'node:fs'
 import { Server } from './server'

@@ -82,9 +82,9 @@ export async function live(story: Story, server: Server): Promise<Story> {
       exchanges.push({ request, answer: heard && { status: heard.status, body: essential(heard.body, !sold) as Answer['body'] } })
       return heard ?? silence('No answer.')
     })
-    assert.deepEqual(got, step.want, `${story.name}, step ${steps.length + 1}: ${JSON.stringify(got)}\n${JSON.stringify(exchanges)}`)
+    assert.deepEqual(withoutWording(got), withoutWording(step.want), `${story.name}, step ${steps.length + 1}: ${JSON.stringify(got)}\n${JSON.stringify(exchanges)}`)
     const numbered = JSON.stringify(exchanges).replace(/\br_[0-9a-z]{16}\b/g, (id) => `r_${ids.indexOf(id) + 1 || ids.push(id)}`)
-    steps.push({ ...step, exchanges: JSON.parse(numbered) as Exchange[] })
+    steps.push({ ...step, ...got === undefined ? {} : { want: got }, exchanges: JSON.parse(numbered) as Exchange[] })
   }
   return { ...story, steps }
 }
@@ -123,7 +123,7 @@ const read = new Set([
   'redeemables', 'inapplicable_redeemables', 'skipped_redeemables', 'redemptions', 'beyond_limit', 'id', 'status', 'order', 'items', 'result',
   'discount', 'type', 'unit_type', 'units', 'gift', 'credits', 'balance', 'amount', 'error', 'details', 'key', 'message', 'shopper_message', 'outcome',
   'field', 'voucher', 'code', 'product_id', 'sku_id', 'source_id', 'product', 'sku', 'discount_quantity', 'total_applied_discount_amount',
-  'total_discount_amount', 'returned_amount',
+  'total_discount_amount', 'returned_amount', 'session', 'ttl', 'ttl_unit',
 ])
 
 /** `shares`: the order behind each code is kept. Of a sale the shop knows the shares itself. */
@@ -140,6 +140,11 @@ function partLike(value: unknown, like: unknown): unknown {
   if (typeof like !== 'object' || like === null || typeof value !== 'object' || value === null) return value ?? null
   if (Array.isArray(value)) return value.map((entry, at) => partLike(entry, (like as unknown[])[at]))
   return Object.fromEntries(Object.entries(like).map(([key, part]) => [key, partLike((value as Record<string, unknown>)[key], part)]))
+}
+
+/** Masks message texts, which the server may reword. The replay still checks that they are passed on exactly. */
+export function withoutWording(value: unknown): unknown {
+  return JSON.parse(JSON.stringify(value ?? null, (key, field: unknown) => (key === 'message' || key === 'shopper_message' ? Boolean(field) : field)))
 }
 
 function plain<T>(value: T): T {

@@ -34,6 +34,6 @@ final class Answer
     {
         $text = implode(' ', array_filter([$this->body['message'] ?? null, $this->body['details'] ?? null], 'is_string'));
         $key = is_string($this->body['key'] ?? null) ? $this->body['key'] : "HTTP $this->status";
-        return $this->status === 0 ? $text : ($text ?: 'The answer is not one of Scrip.') . " ($key)";
+        return $this->status === 0 ? $text : ($text ?: 'The response did not come from Scrip.') . " ($key)";
     }
 }

@@ -50,7 +50,7 @@ final class Bringing
             }
         } catch (Throwable $error) {
             $stopped = $error->getMessage();
-            ($this->scrip->log)('error', "Scrip: bringing along has stopped: $stopped");
+            ($this->scrip->log)('error', "Scrip: the history import stopped: $stopped");
         }
         return ['done' => !isset(self::PARTS[$this->state['part']]), 'problem' => $stopped ?? $this->state['refusal']]
             + array_intersect_key($this->state, array_flip(self::PARTS));
@@ -79,7 +79,7 @@ final class Bringing
         }
         $failed = $job['result']['failed_count'] ?? 0;
         if ($failed > 0 || $job['status'] === 'FAILED') {
-            $this->state['refusal'] = "Job $id has left $part out. The console has it under \"Jobs and files\".";
+            $this->state['refusal'] = "Job $id skipped some $part. See the job in the Scrip console.";
         }
         $this->state[$part]['failed'] += $failed;
         $this->state['job'] = null;
@@ -92,7 +92,7 @@ final class Bringing
         $page = $part === 'orders' ? $this->history->orders($cursor, $before - self::HISTORY_MILLIS, $before) : $this->history->$part($cursor);
         $next = Wire::text($page['next'] ?? null);
         if ($next !== null && $next === $cursor) {
-            throw new RuntimeException("the cursor of the shop's $part does not move");
+            throw new RuntimeException("the shop returned the same cursor twice for $part");
         }
         $items = $page['items'] ?? throw new RuntimeException("a page of the shop's $part has no items");
         [$bodies, $refusals] = [[], []];
@@ -132,7 +132,7 @@ final class Bringing
 
     private function startJob(string $path, array $bodies): string
     {
-        return self::bodyOf($this->send(Wire::post($path, $bodies)))['async_action_id'] ?? throw new RuntimeException("the answer to $path names no job");
+        return self::bodyOf($this->send(Wire::post($path, $bodies)))['async_action_id'] ?? throw new RuntimeException("the response from $path has no job ID");
     }
 
     private function send(array $request): Answer

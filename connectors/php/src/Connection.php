@@ -8,7 +8,7 @@ namespace Scrip\Connector;
 final class Connection
 {
     private const CHECK_MILLIS_MAX = 3000;
-    private const MAKE_KEY = 'Run `scrip keys shop` on the server of Scrip, and put its three lines into the environment of the shop.';
+    private const MAKE_KEY = 'Run `scrip keys shop` on the Scrip server and add the three variables to the shop environment.';
 
     /**
      * @param list<string> $currencies those that the shop sells in
@@ -25,7 +25,7 @@ final class Connection
         }
         $findings = [...self::rights($transport), ...self::ofProject($project->body, $currencies)];
         if ($millis > $timeoutMs) {
-            $findings[] = self::finding('warning', 'slow', "Scrip took $millis ms, and a checkout waits $timeoutMs ms. Run Scrip nearer to the shop, or raise timeoutMs.");
+            $findings[] = self::finding('warning', 'slow', "Scrip took $millis ms, but the checkout timeout is $timeoutMs ms. Run Scrip closer to the shop or increase timeoutMs.");
         }
         return ['ok' => !in_array('error', array_column($findings, 'level'), true), 'findings' => $findings];
     }
@@ -33,9 +33,9 @@ final class Connection
     private static function failure(Answer $answer): array
     {
         return match ($answer->status) {
-            401 => self::finding('error', 'unauthorized', 'Scrip does not know this key. ' . self::MAKE_KEY),
+            401 => self::finding('error', 'unauthorized', 'The API key is invalid. ' . self::MAKE_KEY),
             403 => self::finding('error', 'forbidden', "{$answer->explain()} " . self::MAKE_KEY),
-            default => self::finding('error', 'away', "{$answer->explain()} Check that Scrip runs, and that the shop reaches it. Sales go on, and orders are sent later."),
+            default => self::finding('error', 'away', "{$answer->explain()} Check that Scrip is running and reachable. The shop keeps selling and sends orders later."),
         };
     }
 
@@ -46,9 +46,9 @@ final class Connection
         $list = $transport->send(['method' => 'GET', 'path' => '/v1/sold-beyond-limit?status=OPEN&limit=1'], self::CHECK_MILLIS_MAX);
         $open = (int) ($list->body['total'] ?? 0);
         return match (true) {
-            $sale->status === 403 || $list->status === 403 => [self::finding('error', 'forbidden', 'This key may not write sales down. ' . self::MAKE_KEY)],
-            $list->status === 404 => [self::finding('error', 'old_server', 'This version of Scrip cannot write down what a shop has sold. Upgrade Scrip.')],
-            $open > 0 => [self::finding('warning', 'sold_beyond_limit', "Sales that went beyond the limit of a code or a card: $open. The console lists them.")],
+            $sale->status === 403 || $list->status === 403 => [self::finding('error', 'forbidden', 'The API key is not allowed to record sales. ' . self::MAKE_KEY)],
+            $list->status === 404 => [self::finding('error', 'old_server', 'This version of Scrip cannot record completed sales. Upgrade Scrip.')],
+            $open > 0 => [self::finding('warning', 'sold_beyond_limit', "Sales that exceeded a code limit or gift card balance: $open. Review them in the console.")],
             default => [],
         };
     }
@@ -57,11 +57,11 @@ final class Connection
     {
         $others = implode(', ', array_diff(array_unique(array_map('strtoupper', $currencies)), [$project['currency']]));
         $texts = array_filter([
-            'currency' => $others === '' ? null : "The project counts in {$project['currency']}, and the shop sells in $others. Percentages work there; "
-                . 'amounts and gift cards only if they name that currency.',
-            'evaluation' => ($project['evaluation'] ?? 1) >= 2 ? null : 'This project takes percentages off shipping, too. Change that in the settings of the console.',
+            'currency' => $others === '' ? null : "The project currency is {$project['currency']}, but the shop sells in $others. Percentage discounts work; "
+                . 'fixed amounts and gift cards must specify that currency.',
+            'evaluation' => ($project['evaluation'] ?? 1) >= 2 ? null : 'This project also applies percentage discounts to shipping. You can change this in the console settings.',
             'sessions_take_over' => ($project['sessions_take_over'] ?? false) ? null
-                : 'A code in the cart on her phone keeps a customer from using it on her laptop. Switch on sessions_take_over of the project.',
+                : 'Customers cannot move a reserved code between their carts. Enable the project setting sessions_take_over.',
         ]);
         return array_map(static fn (string $key): array => self::finding('warning', $key, $texts[$key]), array_keys($texts));
     }

@@ -26,10 +26,10 @@ final class Curl implements Transport
     {
         $body = isset($request['body']) ? json_encode($request['body'], JSON_INVALID_UTF8_SUBSTITUTE) : '';
         if ($body === false) {
-            return Answer::silence('The request is no JSON: ' . json_last_error_msg() . '.', 'not_done');
+            return Answer::silence('The request cannot be encoded as JSON: ' . json_last_error_msg() . '.', 'not_done');
         }
         if (!preg_match('~^https?://[!-\~]+$~iD', $this->url) || !preg_match('/^[!-~]+ [!-~]+$/D', "$this->appId $this->token")) {
-            return Answer::silence('The address or the key of Scrip is missing, or is none.', 'not_done');
+            return Answer::silence('SCRIP_SERVER, SCRIP_APP_ID or SCRIP_APP_TOKEN is missing or invalid.', 'not_done');
         }
         $this->handle ??= curl_init();
         curl_reset($this->handle);
@@ -46,11 +46,11 @@ final class Curl implements Transport
         if (!is_string($text)) {
             $neverSent = in_array(curl_errno($this->handle), [CURLE_COULDNT_RESOLVE_HOST, CURLE_COULDNT_CONNECT], true)
                 && curl_getinfo($this->handle, CURLINFO_REQUEST_SIZE) === 0;
-            return Answer::silence('No answer: ' . curl_error($this->handle) . '.', $neverSent ? 'not_done' : 'unknown');
+            return Answer::silence('No response: ' . curl_error($this->handle) . '.', $neverSent ? 'not_done' : 'unknown');
         }
         $status = curl_getinfo($this->handle, CURLINFO_RESPONSE_CODE);
         $answer = $status === 204 ? [] : json_decode($text, true);
-        return is_array($answer) ? new Answer($status, $answer) : Answer::silence("The answer is not one of Scrip (HTTP $status).");
+        return is_array($answer) ? new Answer($status, $answer) : Answer::silence("The response did not come from Scrip (HTTP $status).");
     }
 
     /** @return list<string> */

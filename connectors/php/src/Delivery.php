@@ -25,8 +25,8 @@ final class Delivery
     private const LEASE_MILLIS = 30_000;
     private const BACK_OFF_SECONDS_MAX = 60;
     private const VERBS = [
-        'redeem' => 'redeem', 'change' => 'change the order', 'refund' => 'refund a gift card', 'roll back' => 'give a code or a card back',
-        'return' => 'take goods back', 'write' => 'write the order down', 'cancel' => 'cancel the order', 'release' => 'end a reservation',
+        'redeem' => 'redeem', 'change' => 'change the order', 'refund' => 'refund a gift card', 'roll back' => 'roll back a redemption',
+        'return' => 'record a return', 'write' => 'record the order', 'cancel' => 'cancel the order', 'release' => 'release a reservation',
     ];
 
     private Note $note;
@@ -60,7 +60,7 @@ final class Delivery
             return $this->settled($order === null ? null : Input::order($order));
         } catch (RangeException $error) {
             // Waiting would not mend it. The next mark has the order read again.
-            $problem = "The shop's order is wrong: {$error->getMessage()}.";
+            $problem = "The order data is invalid: {$error->getMessage()}.";
             ($this->scrip->log)('error', "Scrip: order {$this->row->ref}: $problem");
             return $this->finish([$problem, ...$this->note->beyond]);
         }
@@ -79,7 +79,7 @@ final class Delivery
                 return $outcome;
             }
         }
-        throw new RuntimeException('it is not settled after ' . self::STEPS_MAX . ' requests');
+        throw new RuntimeException('it is still not synchronized after ' . self::STEPS_MAX . ' requests');
     }
 
     private function finish(array $problems): string
@@ -123,11 +123,15 @@ final class Delivery
         // A cancellation in Scrip, or its staff, may have given it back before.
         $givenBack = ($answer->body['key'] ?? null) === 'already_rolled_back' && in_array($kind, ['roll back', 'refund', 'return'], true);
         if ($answer->succeeded() || $givenBack) {
+            $reported = $this->note->beyond;
             $this->note->done($step['effect'], $answer->body);
+            foreach (array_diff($this->note->beyond, $reported) as $warning) {
+                ($this->scrip->log)('warning', "Scrip: order {$this->note->orderId}: $warning");
+            }
             return null;
         }
         if ($answer->refused()) {
-            $problem = 'Scrip refused to ' . self::VERBS[$kind] . ": {$answer->explain()}";
+            $problem = 'Scrip rejected the request to ' . self::VERBS[$kind] . ": {$answer->explain()}";
             ($this->scrip->log)('error', "Scrip: order {$this->note->orderId}: $problem");
             $this->note->refusals[Settle::nameOf($step['request'])] = $problem;
             $this->note->pending = null;
@@ -156,7 +160,7 @@ final class Delivery
 
     private function wait(Answer $answer): string
     {
-        $problem = "Will be sent again. {$answer->explain()}";
+        $problem = "Will be retried. {$answer->explain()}";
         if ($this->row->attempts === 0) {
             ($this->scrip->log)('warning', "Scrip: order {$this->note->orderId}: $problem");
         }

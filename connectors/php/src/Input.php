@@ -80,7 +80,7 @@ final class Input
 
     private static function read(mixed $value, string $kind, string $path): mixed
     {
-        $wrong = static fn (string $must): never => throw new RangeException("$path must be $must, and is " . Wire::shown($value));
+        $wrong = static fn (string $must): never => throw new RangeException("$path must be $must, but is " . Wire::shown($value));
         $each = static function (string $kind) use ($value, $path): array {
             $all = self::read($value, 'map', $path);
             return array_combine(array_keys($all), array_map(static fn (int|string $key): mixed => self::read($all[$key], $kind, "{$path}[$key]"), array_keys($all)));
@@ -90,8 +90,8 @@ final class Input
             'shares' => $each('count'),
             'map' => is_array($value) ? $value : $wrong('an array'),
             'flag' => is_scalar($value) ? (bool) $value : $wrong('true or false'),
-            'text' => is_string($value) || is_int($value) ? (string) $value : $wrong('a text'),
-            'name' => $value === '' ? $wrong('a text that is not empty') : self::read($value, 'text', $path),
+            'text' => is_string($value) || is_int($value) ? (string) $value : $wrong('a string'),
+            'name' => $value === '' ? $wrong('a non-empty string') : self::read($value, 'text', $path),
             'whole' => Money::whole($value, $path),
             'count' => Money::whole($value, $path) >= 0 ? (int) $value : $wrong('0 or more'),
             'currency' => is_string($value) && preg_match('/^[a-z]{3}$/iD', $value) ? $value : $wrong('three letters, such as EUR'),

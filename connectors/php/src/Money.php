@@ -30,7 +30,7 @@ final class Money
         // A float has 15 sure digits. This way no setting and no locale has a say.
         $text = is_float($major) ? sprintf('%.14e', $major) : trim((string) $major);
         if (!preg_match('/^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/iD', $text, $parts)) {
-            throw new RangeException("\"$text\" is no amount");
+            throw new RangeException("\"$text\" is not a valid amount");
         }
         $point = strlen($parts[2]) + (int) ($parts[4] ?? 0) + self::digitsOf($currency);
         if ($point < 0) {
@@ -112,7 +112,7 @@ final class Money
     {
         $whole = is_int($amount) || (is_float($amount) && floor($amount) === $amount) || (is_string($amount) && preg_match('/^-?\d+$/D', $amount));
         if (!$whole || abs((float) $amount) > self::MAX) {
-            throw new RangeException("$what must be a whole number, and is " . Wire::shown($amount));
+            throw new RangeException("$what must be a whole number, but is " . Wire::shown($amount));
         }
         return (int) $amount;
     }

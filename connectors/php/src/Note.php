@@ -90,7 +90,7 @@ final class Note
 
     private function redeemed(array $effect, array $body): void
     {
-        $redemptions = $body['redemptions'] ?? throw new UnexpectedValueException('the answer to a redemption has no redemptions');
+        $redemptions = $body['redemptions'] ?? throw new UnexpectedValueException('the response has no redemptions field');
         $beyond = $body['beyond_limit'] ?? [];
         $taken = self::taken([...$effect['codes'], ...$effect['cards']], $redemptions, $beyond);
         $stays = static fn (array $old): bool => !($effect['kind'] === 'change' && isset($old['redemption'])) && !Wire::withCode($taken, $old['code']);

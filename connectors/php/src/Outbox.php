@@ -42,7 +42,7 @@ final class Outbox
                 }
             }
         } catch (Throwable $error) {
-            ($this->scrip->log)('error', "Scrip: the outbox cannot use its table: {$error->getMessage()}.");
+            ($this->scrip->log)('error', "Scrip: the outbox cannot access its table: {$error->getMessage()}.");
         }
         unset($count['taken']);
         return $count;
@@ -62,7 +62,7 @@ final class Outbox
             // Only now: a look that broke off is repeated as a whole.
             $this->store->writeValue('reconciled', (string) $began);
         } catch (Throwable $error) {
-            ($this->scrip->log)('error', "Scrip: changed orders could not be looked through: {$error->getMessage()}.");
+            ($this->scrip->log)('error', "Scrip: could not scan for changed orders: {$error->getMessage()}.");
         }
         return $marked;
     }
@@ -80,7 +80,7 @@ final class Outbox
             }
             $this->store->mark($ref);
         } catch (Throwable $error) {
-            ($this->scrip->log)('error', "Scrip: order $ref could not be marked: {$error->getMessage()}.");
+            ($this->scrip->log)('error', "Scrip: order $ref could not be queued: {$error->getMessage()}.");
         }
     }
 

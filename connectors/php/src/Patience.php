@@ -6,11 +6,11 @@ namespace Scrip\Connector;
 
 use Closure;
 
-/** How long one request of the shop waits for Scrip, and when it does not ask at all. */
+/** The timeout budget of a shop request, and the circuit breaker. */
 final class Patience
 {
-    /** One failure is an accident. After three in a row each further question would only make a customer wait. */
     private const FAILURES_BEFORE_PAUSE = 3;
+    private const FIRST_PAUSE_MILLIS = 1000;
 
     private float $millisLeft;
     /** @var array<string, array{array<string, mixed>, Answer}> the newest question of each subject */
@@ -44,12 +44,12 @@ final class Patience
     private function send(array $request): Answer
     {
         if ($this->millisLeft < 1) {
-            return Answer::silence('Not asked: this request has waited long enough.', 'not_done');
+            return Answer::silence('Request skipped: the timeout is used up.', 'not_done');
         }
-        // Processes that count at the same moment may lose a failure. The pause then begins one failure later.
+        // Concurrent requests read the same count, so they add one failure between them.
         [$failures, $pausedUntil] = array_map('intval', explode(' ', $this->values->readValue('failures') ?? '')) + [0, 0];
         if (($this->now)() < $pausedUntil) {
-            return Answer::silence('Not asked, after several failures.', 'not_done');
+            return Answer::silence('Request skipped after repeated failures.', 'not_done');
         }
         if ($failures >= self::FAILURES_BEFORE_PAUSE) {
             // After a pause one question finds out whether Scrip is back. The others do not wait beside it.
@@ -61,7 +61,7 @@ final class Patience
         if (!$answer->succeeded() && !$answer->refused() && $answer->status !== 423) {
             $this->millisLeft = 0;
             $this->count($failures + 1);
-            ($this->log)('warning', "Scrip: {$answer->explain()} Carts keep their last answer.");
+            ($this->log)('warning', "Scrip: {$answer->explain()} Carts use their last quote.");
         } elseif ($failures > 0) {
             $this->count(0);
         }
@@ -70,6 +70,7 @@ final class Patience
 
     private function count(int $failures): void
     {
-        $this->values->writeValue('failures', $failures . ' ' . ($failures >= self::FAILURES_BEFORE_PAUSE ? ($this->now)() + $this->pauseMs : 0));
+        $pause = (int) min(self::FIRST_PAUSE_MILLIS * 2 ** ($failures - self::FAILURES_BEFORE_PAUSE), $this->pauseMs);
+        $this->values->writeValue('failures', $failures . ' ' . ($failures >= self::FAILURES_BEFORE_PAUSE ? ($this->now)() + $pause : 0));
     }
 }

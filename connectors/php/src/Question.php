@@ -106,7 +106,7 @@ final class Question
             }
         }
         if ($open !== []) {
-            throw new UnexpectedValueException('it says nothing about a code');
+            throw new UnexpectedValueException('the response has no result for one of the codes');
         }
         return $quote;
     }
@@ -152,7 +152,7 @@ final class Question
     {
         $share = static function (int $at, int $most) use ($items): int {
             $share = Money::whole($items[$at]['total_applied_discount_amount'] ?? 0, 'a share');
-            return isset($items[$at]) && $share >= 0 && $share <= $most ? $share : throw new UnexpectedValueException("its line $at is not that of the cart");
+            return isset($items[$at]) && $share >= 0 && $share <= $most ? $share : throw new UnexpectedValueException("line $at of the response does not match the cart");
         };
         $lines = [];
         foreach ($this->bought() as $at => $line) {

@@ -82,13 +82,13 @@ final class Sale
     {
         self::within($off['shipping'], $order['shipping'] ?? 0, 'the discount on shipping');
         foreach ($lines as $line) {
-            self::within($line['returned'] ?? 0, $line['quantity'], "what came back of line {$line['id']}");
+            self::within($line['returned'] ?? 0, $line['quantity'], "the returned quantity of line {$line['id']}");
             self::within($off['lines'][$line['id']] ?? 0, $line['amount'], "the discount on line {$line['id']}");
         }
         foreach ($order['discounts'] as $discount) {
             $parts = array_sum(array_intersect_key($discount['lines'], array_column($order['lines'], null, 'id'))) + $discount['shipping'];
             if ($parts !== $discount['amount']) {
-                throw new RangeException("a code takes off {$discount['amount']}, but its lines and shipping have $parts");
+                throw new RangeException("a discount's amount is {$discount['amount']}, but its lines and shipping add up to $parts");
             }
         }
         foreach ($order['cards'] ?? [] as $at => $card) {
@@ -99,7 +99,7 @@ final class Sale
     private static function within(int $value, int $most, string $what): void
     {
         if ($value > $most) {
-            throw new RangeException("$what is $value, and must be from 0 to $most");
+            throw new RangeException("$what is $value, but must be from 0 to $most");
         }
     }
 }

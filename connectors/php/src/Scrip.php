@@ -16,13 +16,20 @@ use UnexpectedValueException;
  */
 final class Scrip
 {
+    /** Bounds a stored quote while a customer tries one code after another during an outage. */
+    private const RESERVED_MAX = 60;
+
     /** @var Closure(string, string): void gets a level of PSR-3 and a text */
     public readonly Closure $log;
     /** @var Closure(): int milliseconds since 1970 */
     public readonly Closure $now;
     private readonly Patience $patience;
 
-    /** @param Values $values counts failures across requests: after three in a row nothing is asked for $pauseMs */
+    /**
+     * @param Values $values shares the circuit breaker between requests
+     * @param int $pauseMs its longest pause, which starts at one second after three consecutive failures and doubles
+     * @param bool|Closure(string): bool $requireReservation during an outage, these codes apply only while they are reserved
+     */
     public function __construct(
         public readonly Transport $transport,
         Values $values,
@@ -30,6 +37,7 @@ final class Scrip
         int $pauseMs = 30_000,
         ?Closure $log = null,
         ?Closure $now = null,
+        private readonly bool|Closure $requireReservation = false,
     ) {
         $this->log = $log ?? static fn (string $level, string $text): bool => error_log("$level: $text");
         $this->now = $now ?? static fn (): int => (int) (microtime(true) * 1000);
@@ -75,18 +83,20 @@ final class Scrip
     private function wrong(Question $question): bool
     {
         if ($question->mistake !== null) {
-            ($this->log)('error', "Scrip: the shop's question is wrong: $question->mistake.");
+            ($this->log)('error', "Scrip: invalid input: $question->mistake.");
         }
         return $question->mistake !== null;
     }
 
     private function answered(Question $question, ?array $last): ?array
     {
+        $sentAt = ($this->now)();
         $body = $question->codes === [] ? [] : $this->usable($this->answerTo($question));
         if ($body === null) {
             return null;
         }
         $quote = $question->read($body, ($this->now)());
+        $quote['basis']['reservedUntil'] = Wire::reservationEnd($body, $sentAt);
         return $question->placed() ? $this->asSold($question, $quote, $last) : $this->released($question, $quote, $last['basis']['reserved'] ?? []);
     }
 
@@ -128,9 +138,24 @@ final class Scrip
 
     private function kept(Question $question, ?array $last): array
     {
-        $cart = ['codes' => $question->codes] + $question->cart;
-        return $this->guarded('the last answer', fn (): array => Kept::quote($cart, $last, $question->language, ($this->now)()))
+        return $this->guarded('the last quote', fn (): array => $this->fromLastQuote($question, $last))
             ?? Kept::quote(['codes' => $question->codes, 'lines' => [], 'currency' => ''], null, $question->language);
+    }
+
+    private function fromLastQuote(Question $question, ?array $last): array
+    {
+        $now = ($this->now)();
+        if ($last !== null && !$question->placed() && $now >= ($last['basis']['reservedUntil'] ?? 0)) {
+            $required = $this->requireReservation;
+            $survives = static fn (array $discount): bool => !(is_bool($required) ? $required : $required($discount['code']));
+            $last['discounts'] = array_values(array_filter($last['discounts'], $survives));
+        }
+        $quote = Kept::quote(['codes' => $question->codes] + $question->cart, $last, $question->language, $now);
+        if (!$question->placed()) {
+            // The request may have arrived. The next quote releases what the cart no longer has.
+            $quote['basis']['reserved'] = array_slice(array_unique([...$quote['basis']['reserved'], ...$question->codes]), -self::RESERVED_MAX);
+        }
+        return $quote;
     }
 
     /** The hold, or the key of a refusal of the library's own. */
@@ -141,22 +166,24 @@ final class Scrip
         }
         $id = $card['id'] ?? Wire::digest($question->cart['id'] . ':' . Wire::folded($card['code']));
         $session = "{$question->cart['id']}:card:$id";
+        $sentAt = ($this->now)();
         $answer = $this->patience->ask($question->hold($card, $session), $session);
         if ($answer->refused() && str_ends_with($answer->body['field'] ?? '', 'pin')) {
             return 'wrong_pin';
         }
         $body = $this->usable($answer);
-        return $body === null ? 'unchecked' : $this->holdOf($question, $body, ['id' => $id, 'code' => $card['code'], 'amount' => $card['due'], 'session' => $session]);
+        $payment = ['id' => $id, 'code' => $card['code'], 'amount' => $card['due'], 'session' => $session];
+        return $body === null ? 'unchecked' : $this->holdOf($question, $body, $payment + ['reservedUntil' => Wire::reservationEnd($body, $sentAt)]);
     }
 
     private function holdOf(Question $question, array $body, array $payment): array|string
     {
-        $verdict = Question::verdicts($body)[0] ?? throw new UnexpectedValueException('it says nothing about the card');
+        $verdict = Question::verdicts($body)[0] ?? throw new UnexpectedValueException('the response has no result for the gift card');
         if ($verdict['status'] !== 'APPLICABLE') {
             return ['ok' => false, 'refusal' => $question->refusal($payment['code'], $verdict)];
         }
         $gift = $verdict['result']['gift'] ?? null;
-        if ($gift !== null && Money::whole($gift['credits'], 'what the card pays') > 0) {
+        if ($gift !== null && Money::whole($gift['credits'], 'gift.credits') > 0) {
             return ['ok' => true, 'payment' => ['amount' => min($gift['credits'], $payment['amount'])] + $payment, 'balance' => $gift['balance']];
         }
         $this->release($payment['session']);
@@ -166,7 +193,7 @@ final class Scrip
     private function usable(Answer $answer): ?array
     {
         if ($answer->refused()) {
-            ($this->log)('error', "Scrip has refused a question of the shop: {$answer->explain()}");
+            ($this->log)('error', "Scrip rejected a request: {$answer->explain()}");
         }
         return $answer->succeeded() ? $answer->body : null;
     }
@@ -176,7 +203,7 @@ final class Scrip
         try {
             return $work();
         } catch (Throwable $error) {
-            ($this->log)('error', "Scrip: the question about $what, or the answer to it, is wrong: {$error->getMessage()}.");
+            ($this->log)('error', "Scrip: invalid request or response for $what: {$error->getMessage()}.");
             return null;
         }
     }

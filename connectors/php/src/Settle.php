@@ -86,7 +86,9 @@ final class Settle
             yield from $this->write($order, $redemptions, $note);
         }
         yield from $redemptions->returns();
-        yield from $steps->releases(array_column($order['cards'] ?? [], 'session'));
+        // No redemption ends the session of an order without codes, but a timed-out validation may have reserved one.
+        $unredeemed = $order['status'] !== 'open' && $order['discounts'] === [] && $this->past($order, $note) === [];
+        yield from $steps->releases([$unredeemed ? $order['cartId'] ?? null : null, ...array_column($order['cards'] ?? [], 'session')]);
     }
 
     private function cancellation(array $order, Note $note): iterable
@@ -100,7 +102,7 @@ final class Settle
         }
         // Whether or not the project rolls cancelled orders back by itself: Scrip gives nothing back twice.
         yield from $steps->rollBacks([...$note->cards, ...($this->keepCodesOfCancelled ? [] : $note->codes)]);
-        yield from $steps->releases([$order['discounts'] === [] ? null : $order['cartId'] ?? null, ...array_column($order['cards'] ?? [], 'session')]);
+        yield from $steps->releases([$this->past($order, $note) === [] ? $order['cartId'] ?? null : null, ...array_column($order['cards'] ?? [], 'session')]);
     }
 
     /** What was ordered, and by whom, for an order that is cancelled before Scrip has heard of it. */

@@ -20,7 +20,7 @@ final class Steps
     public function rollBacks(array $list): iterable
     {
         foreach (Note::live($list) as ['redemption' => $id]) {
-            $request = $this->keyed("/v1/redemptions/$id/rollback", ['reason' => 'Given back by the shop']);
+            $request = $this->keyed("/v1/redemptions/$id/rollback", ['reason' => 'Rolled back by the shop']);
             yield ['request' => $request, 'effect' => ['kind' => 'roll back', 'redemption' => $id]];
         }
     }

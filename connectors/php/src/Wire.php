@@ -68,6 +68,13 @@ final class Wire
         return ['method' => 'POST', 'path' => $path, 'body' => self::said($body)] + $more;
     }
 
+    /** When the granted reservation expires. Counting from $sentAt makes it independent of Scrip's clock. */
+    public static function reservationEnd(array $body, int $sentAt): int
+    {
+        // A request without a unit is answered in seconds or milliseconds.
+        return $sentAt + ($body['session']['ttl'] ?? 0) * (($body['session']['ttl_unit'] ?? '') === 'SECONDS' ? 1000 : 1);
+    }
+
     public static function endSession(string $key): array
     {
         return ['method' => 'DELETE', 'path' => '/v1/sessions/' . rawurlencode($key)];

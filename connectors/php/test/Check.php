@@ -26,6 +26,15 @@ final class Check
         return array_combine(array_keys($like), array_map($part, array_keys($like)));
     }
 
+    /** Masks message texts, which the server may reword. */
+    public static function withoutWording(mixed $value): mixed
+    {
+        if (!is_array($value)) {
+            return $value;
+        }
+        return (empty($value['message']) ? [] : ['message' => true]) + array_map(self::withoutWording(...), $value);
+    }
+
     private static function sorted(mixed $value): mixed
     {
         if (!is_array($value)) {

@@ -27,7 +27,7 @@ $stories = static function (Server $server, array $cases): void {
             if (isset($merchant['has'])) {
                 Check::same(Check::partLike($got, $merchant['has']), $merchant['has'], "{$story['name']}, step $at");
             } elseif (!$merchant) {
-                Check::same($got, $step['want'] ?? null, "{$story['name']}, step $at");
+                Check::same(Check::withoutWording($got), Check::withoutWording($step['want'] ?? null), "{$story['name']}, step $at");
             }
         }
     }

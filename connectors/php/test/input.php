@@ -15,18 +15,18 @@ $line = ['id' => '1', 'productId' => 'pot', 'quantity' => 2, 'amount' => 4000];
 $cart = ['id' => 'c', 'currency' => 'USD', 'lines' => [$line], 'codes' => ['TEN']];
 $order = ['id' => '7', 'status' => 'paid', 'total' => 4000] + $cart;
 $wrongBaskets = [
-    'lines[0].amount must be a whole number, and is 1998.9999999999998' => ['lines' => [['amount' => 19.99 * 100] + $line]],
-    "lines[0].amount must be a whole number, and is '20.00'" => ['lines' => [['amount' => '20.00'] + $line]],
-    'lines[0].amount must be a whole number, and is NAN' => ['lines' => [['amount' => NAN] + $line]],
-    'lines[0].amount must be a whole number, and is 1.0E+30' => ['lines' => [['amount' => 1e30] + $line]],
-    'lines[0].quantity must be 0 or more, and is -1' => ['lines' => [['quantity' => -1] + $line]],
+    'lines[0].amount must be a whole number, but is 1998.9999999999998' => ['lines' => [['amount' => 19.99 * 100] + $line]],
+    "lines[0].amount must be a whole number, but is '20.00'" => ['lines' => [['amount' => '20.00'] + $line]],
+    'lines[0].amount must be a whole number, but is NAN' => ['lines' => [['amount' => NAN] + $line]],
+    'lines[0].amount must be a whole number, but is 1.0E+30' => ['lines' => [['amount' => 1e30] + $line]],
+    'lines[0].quantity must be 0 or more, but is -1' => ['lines' => [['quantity' => -1] + $line]],
     'lines[0].productId is missing' => ['lines' => [['productId' => null] + $line]],
-    'lines[0] must be an array, and is stdClass' => ['lines' => [(object) $line]],
+    'lines[0] must be an array, but is stdClass' => ['lines' => [(object) $line]],
     'lines has the id 1 twice' => ['lines' => [$line, ['id' => 1] + $line]],
-    'shipping must be a whole number, and is 4.9' => ['shipping' => 4.9],
-    "currency must be three letters, such as EUR, and is '€'" => ['currency' => '€'],
-    'customer.email must be a text, and is false' => ['customer' => ['email' => false]],
-    "id must be a text that is not empty, and is ''" => ['id' => ''],
+    'shipping must be a whole number, but is 4.9' => ['shipping' => 4.9],
+    "currency must be three letters, such as EUR, but is '€'" => ['currency' => '€'],
+    'customer.email must be a string, but is false' => ['customer' => ['email' => false]],
+    "id must be a non-empty string, but is ''" => ['id' => ''],
 ];
 
 $taken = static function (Server $server): void {
@@ -52,27 +52,27 @@ $taken = static function (Server $server): void {
 };
 
 $wrongCarts = static function () use ($cart, $wrongBaskets): void {
-    foreach ($wrongBaskets + ['codes[1] must be a text, and is array' => ['codes' => ['TEN', []]]] as $cause => $fields) {
+    foreach ($wrongBaskets + ['codes[1] must be a string, but is array' => ['codes' => ['TEN', []]]] as $cause => $fields) {
         $player = new Player(0, static fn (): Answer => Answer::silence('No answer.'));
         $want = ['code' => 'TEN', 'key' => 'wrong_input', 'message' => 'This code cannot be used for this order.', 'passing' => false, 'cause' => "cart.$cause"];
         $quote = $player->scrip()->quote($fields + $cart);
-        Check::same([$quote['discounts'], $quote['refused'], $player->logged], [[], [$want], ["Scrip: the shop's question is wrong: cart.$cause."]]);
+        Check::same([$quote['discounts'], $quote['refused'], $player->logged], [[], [$want], ["Scrip: invalid input: cart.$cause."]]);
         Check::same($player->scrip()->holdCard($fields + $cart, ['code' => 'TEN', 'due' => 1]), ['ok' => false, 'refusal' => $want]);
         Check::same($player->sent, []);
     }
-    Check::same($player->scrip()->holdCard($cart, ['code' => 'CARD', 'due' => 34.9])['refusal']['cause'], 'card.due must be a whole number, and is 34.9');
+    Check::same($player->scrip()->holdCard($cart, ['code' => 'CARD', 'due' => 34.9])['refusal']['cause'], 'card.due must be a whole number, but is 34.9');
     Check::same($player->scrip()->holdCard($cart, [])['refusal']['cause'], 'card.code is missing');
 };
 
 $wrongOrders = static function () use ($order, $line, $wrongBaskets): void {
     $wrong = array_combine(array_map(static fn (string $cause): string => "order.$cause", array_keys($wrongBaskets)), $wrongBaskets) + [
-        "order.status must be one of open, placed, paid, fulfilled, cancelled, and is 'shipped'" => ['status' => 'shipped'],
+        "order.status must be one of open, placed, paid, fulfilled, cancelled, but is 'shipped'" => ['status' => 'shipped'],
         'order.status is missing' => ['status' => null],
-        'order.total must be a whole number, and is 39.99' => ['total' => 39.99],
+        'order.total must be a whole number, but is 39.99' => ['total' => 39.99],
         'order.cards[0].code is missing' => ['cards' => [['amount' => 5]]],
-        'order.cards[0].refunded is 6, and must be from 0 to 5' => ['cards' => [['code' => 'CARD', 'amount' => 5, 'refunded' => 6]]],
-        'what came back of line 1 is 3, and must be from 0 to 2' => ['lines' => [['returned' => 3] + $line]],
-        'order.discounts[0].lines[1] must be a whole number, and is 0.5' => ['discounts' => [['code' => 'TEN', 'amount' => 1, 'lines' => [1 => 0.5], 'shipping' => 0]]],
+        'order.cards[0].refunded is 6, but must be from 0 to 5' => ['cards' => [['code' => 'CARD', 'amount' => 5, 'refunded' => 6]]],
+        'the returned quantity of line 1 is 3, but must be from 0 to 2' => ['lines' => [['returned' => 3] + $line]],
+        'order.discounts[0].lines[1] must be a whole number, but is 0.5' => ['discounts' => [['code' => 'TEN', 'amount' => 1, 'lines' => [1 => 0.5], 'shipping' => 0]]],
     ];
     foreach ($wrong as $cause => $fields) {
         $player = new Player(0, static fn (): Answer => new Answer(200, []));
@@ -81,7 +81,7 @@ $wrongOrders = static function () use ($order, $line, $wrongBaskets): void {
         $player->order = $fields + $order;
         $store->mark('7');
         Check::same([$outbox->drain(), $player->sent], [['settled' => 0, 'waiting' => 0, 'refused' => 1], []], $cause);
-        Check::same(array_slice($store->get('7')->describe(), 0, 2), ['state' => 'attention', 'problem' => "The shop's order is wrong: $cause."]);
+        Check::same(array_slice($store->get('7')->describe(), 0, 2), ['state' => 'attention', 'problem' => "The order data is invalid: $cause."]);
         $player->order = $order;
         $store->mark('7');
         Check::same([$outbox->drain()['settled'], $store->get('7')->problem], [1, null], 'it is mended');

@@ -58,7 +58,7 @@ $bringAlong = static function (Server $server): void {
     Check::same($run(Server::PATIENT_MILLIS)['problem'], 'the database is away');
     $history->broken = false;
     $want = [
-        'done' => true, 'problem' => "Order 'old-3': order.total must be a whole number, and is 39.99",
+        'done' => true, 'problem' => "Order 'old-3': order.total must be a whole number, but is 39.99",
         'customers' => ['sent' => 2, 'failed' => 0], 'products' => ['sent' => 2, 'failed' => 1], 'orders' => ['sent' => 2, 'failed' => 1],
     ];
     Check::same([$run(Server::PATIENT_MILLIS), $run(Server::PATIENT_MILLIS, again: true)], [$want, $want]);

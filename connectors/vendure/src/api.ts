@@ -15,12 +15,12 @@ import { ScripStore } from './store'
 
 export const manageScrip = new PermissionDefinition({
   name: 'ManageScrip',
-  description: 'Use the page of Scrip: the connection, orders that need attention, and bringing history along',
+  description: 'View the Scrip page, retry orders and import history',
 })
 
 const notices = `
-  "A code of Scrip that the order has, and that takes nothing off at the moment."
-  type ScripNotice { code: String!, key: String!, "A sentence for the shopper." message: String! }
+  "A Scrip code on the order that currently gives no discount."
+  type ScripNotice { code: String!, key: String!, "A message for the customer." message: String! }
   extend type Order { scripNotices: [ScripNotice!]! }
 `
 
@@ -39,12 +39,12 @@ export const adminSchema = parse(`${notices}
   extend type Query {
     scripConnection: ScripConnection!
     scripOutbox(skip: Int! = 0): ScripOutbox!
-    "The newest that are open."
+    "The most recent open entries."
     scripSoldBeyondLimit: ScripSales!
     scripBroughtAlong: ScripProgress!
   }
   extend type Mutation {
-    "Sends again what Scrip has refused."
+    "Retries rejected requests and dismisses the warnings of an order."
     retryScripOrder(orderCode: String!): Boolean!
     bringAlongToScrip: ScripProgress!
   }
@@ -80,7 +80,7 @@ export class AdminResolver {
   @Query()
   @Allow(manageScrip.Permission)
   async scripConnection(@Ctx() ctx: RequestContext) {
-    if (this.link.off) return { ok: false, findings: [{ level: 'error', key: 'switched_off', text: `The plugin is switched off. ${this.link.off}` }] }
+    if (this.link.off) return { ok: false, findings: [{ level: 'error', key: 'switched_off', text: `The plugin is disabled. ${this.link.off}` }] }
     this.admit(ctx)
     const channels = await this.connection.getRepository(ctx, Channel).find()
     return this.link.scrip.check({ currencies: [...new Set(channels.flatMap((one) => [one.defaultCurrencyCode, ...(one.availableCurrencyCodes ?? [])]))] })
@@ -101,7 +101,7 @@ export class AdminResolver {
   async scripSoldBeyondLimit(@Ctx() ctx: RequestContext) {
     this.admit(ctx)
     const { status, body } = await this.link.scrip.send({ method: 'GET', path: `/v1/sold-beyond-limit?status=OPEN&limit=${PAGE}` }, STAFF_WAIT_MILLIS)
-    if (status !== 200) throw new InternalServerError('Scrip does not give the list: {why}', { why: body.message ?? `HTTP ${status}` })
+    if (status !== 200) throw new InternalServerError('Could not load the list from Scrip: {why}', { why: body.message ?? `HTTP ${status}` })
     const sales = body.data as Sale[]
     const ids = await this.idsOf(ctx, sales.map((sale) => sale.order_source_id))
     const items = sales.map((sale) => (
@@ -136,7 +136,7 @@ export class AdminResolver {
   /** The lists are about all channels, so the permission counts in the default one only. */
   private admit(ctx: RequestContext): void {
     if (ctx.channel.code !== DEFAULT_CHANNEL_CODE) throw new ForbiddenError()
-    if (this.link.off) throw new UserInputError('The plugin is switched off. {why}', { why: this.link.off })
+    if (this.link.off) throw new UserInputError('The plugin is disabled. {why}', { why: this.link.off })
   }
 
   private async idsOf(ctx: RequestContext, codes: string[]) {

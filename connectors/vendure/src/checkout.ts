@@ -2,7 +2,7 @@
 // provider or staff report money that is taken already, the order stays as it was shown, and Scrip learns of it afterwards.
 import { Injectable } from '@nestjs/common'
 import {
-  type Order, OrderService, OrderStateTransitionError, type RequestContext, TransactionalConnection, UserInputError,
+  type ID, Logger, type Order, OrderService, OrderStateTransitionError, type RequestContext, TransactionalConnection, UserInputError,
 } from '@vendure/core'
 import { CouponRemovedDuringCheckoutError, PaymentDeclinedError } from '@vendure/core/dist/common/error/generated-graphql-shop-errors'
 import { around, within } from './around'
@@ -10,9 +10,17 @@ import { Baskets, codesOf } from './basket'
 import { type Discount, type Refusal, totals } from './connector'
 import type { CartState } from './entities'
 import { GiftCards } from './gift-cards'
+import { LOG } from './options'
 import { Pricing } from './pricing'
+import { ScripStore } from './store'
 
 const sentence = (refused: Refusal[]) => refused.map(({ code, message }) => `${code}: ${message}`).join(' ')
+
+export function totalChanged(ctx: RequestContext): string {
+  return /^de(_|$)/.test(ctx.languageCode)
+    ? 'Ihr Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie bezahlen.'
+    : 'Your total has changed. Please review it before you pay.'
+}
 
 /** Two sets of discounts have the same text if they take the same off each line. */
 function textOf(discounts: readonly Discount[]): string {
@@ -28,6 +36,7 @@ export class Checkout {
     private readonly pricing: Pricing,
     private readonly baskets: Baskets,
     private readonly cards: GiftCards,
+    private readonly store: ScripStore,
   ) {}
 
   install(): void {
@@ -41,9 +50,27 @@ export class Checkout {
       if (!ours) return original(ctx, input)
       // A manual payment is for all that is open. Without the card that would be more than staff have seen.
       const [lost] = await this.cards.renew(ctx, ours.order, ours.state, { cancel: false })
-      if (lost) throw new UserInputError('A gift card of this order no longer has its amount. Cancel its payment first.')
+      if (lost) throw new UserInputError('A gift card on this order can no longer be charged. Cancel its payment first.')
       return within({ vouched: ours.state.codes, frozen: true }, () => original(ctx, input))
     })
+  }
+
+  /**
+   * Renews the cart's reservations before a provider collects money, and removes codes and cards that are no longer valid.
+   * `problem` is a message for the customer; it is returned rather than thrown so that the removal is committed.
+   */
+  beforeExternalPayment(outer: RequestContext, id: ID): Promise<{ problem?: string; repriced?: Order }> {
+    return this.connection.withTransaction(outer, (ctx) => within({ paying: true }, async () => {
+      const ours = await this.pricing.loadLocked(ctx, id)
+      if (!ours || ours.order.orderPlacedAt) return {}
+      const shown = ours.order.totalWithTax
+      const refused = await this.review(ctx, ours.order, ours.state)
+      const order = (await this.pricing.load(ctx, id)) ?? ours.order
+      const lost = [...refused, ...await this.cards.renew(ctx, order, ours.state, { cancel: true })]
+      if (lost.length > 0) return { problem: sentence(lost) }
+      if (order.totalWithTax > shown) return { problem: totalChanged(ctx) }
+      return order.totalWithTax < shown ? { repriced: await this.orders.findOne(ctx, id) } : {}
+    }))
   }
 
   private async transition(original: OrderService['transitionToState'], ...[ctx, id, to]: Parameters<typeof original>): ReturnType<typeof original> {
@@ -87,13 +114,20 @@ export class Checkout {
     }
     const lost = await this.cards.renew(ctx, order, state, { cancel: true })
     if (asks && lost.length > 0) return new PaymentDeclinedError({ paymentErrorMessage: sentence(lost) })
-    return within({ vouched: state.codes, frozen: true }, () => original(ctx, id, input))
+    if (lost.length > 0) Logger.warn(`Order ${order.code} lost a gift card during payment and may be only partly paid. ${sentence(lost)}`, LOG)
+    return within({ vouched: state.codes, frozen: true }, async () => {
+      const result = await original(ctx, id, input)
+      if (order.orderPlacedAt || 'errorCode' in result || !(await this.cards.dropExcess(ctx, result, state))) return result
+      return (await this.orders.findOne(ctx, id)) ?? result
+    })
   }
 
   /** Reserves anew, and brings the order up to the answer. Codes that are refused leave it. */
   private async review(ctx: RequestContext, order: Order, state: CartState): Promise<Refusal[]> {
     if (codesOf(order, state).length === 0) return []
-    const { refused, discounts } = await this.pricing.quote(ctx, this.pricing.cart(order, state), state)
+    const quote = await this.pricing.quote(ctx, this.pricing.cart(order, state), state)
+    await this.store.changeCart(ctx, order, (newest) => (newest.quote = quote))
+    const { refused, discounts } = quote
     for (const { code } of refused) await this.orders.removeCouponCode(ctx, order.id, code)
     if (refused.length === 0 && textOf(discounts) !== textOf(this.baskets.discounts(order, state))) await this.pricing.reprice(ctx, order.id)
     return refused

@@ -26,6 +26,8 @@ export interface CartState {
   gifts: AddedGift[]
   /** By `transactionId` of the payment. They stand here since staff can read the metadata of a payment, and shoppers may write it. */
   cards: Record<string, HeldCard>
+  /** Shown to staff once the order is placed. */
+  warnings?: string[]
 }
 
 export const emptyCart = (ctx: RequestContext): CartState => ({ codes: [], channel: ctx.channel.code, gifts: [], cards: {} })

@@ -5,7 +5,8 @@ import {
   EventBus, type Order, OrderEvent, OrderLineEvent, OrderPlacedEvent, OrderStateTransitionEvent, PaymentStateTransitionEvent,
   RefundStateTransitionEvent, type RequestContext,
 } from '@vendure/core'
-import { Outbox } from './connector'
+import { type BeyondLimit, Outbox } from './connector'
+import { ScripBeyondLimitEvent } from './events'
 import { Link } from './link'
 import { askingOf, OPTIONS, type ScripPluginOptions } from './options'
 import { ShopReader } from './reader'
@@ -27,7 +28,8 @@ export class Follower {
     reader: ShopReader,
     @Inject(OPTIONS) { keepCodesOfCancelled, retryMs, leaseMs }: ScripPluginOptions,
   ) {
-    this.outbox = new Outbox(link.scrip, store, reader, { keepCodesOfCancelled, retryMs, leaseMs })
+    const onBeyondLimit = (sale: BeyondLimit) => events.publish(new ScripBeyondLimitEvent(sale))
+    this.outbox = new Outbox(link.scrip, store, reader, { keepCodesOfCancelled, retryMs, leaseMs, onBeyondLimit })
   }
 
   install(): void {

@@ -1,7 +1,10 @@
 // A gift card as a payment. At the checkout its amount is only reserved. The outbox charges it once the order is placed, so a
 // payment that fails or a process that dies in between takes nothing from the card.
 import { Injectable } from '@nestjs/common'
-import { type CreatePaymentErrorResult, type CreatePaymentResult, type Order, OrderService, type Payment, type RequestContext } from '@vendure/core'
+import {
+  type CreatePaymentErrorResult, type CreatePaymentResult, type Order, OrderService, Payment, type RequestContext, TransactionalConnection,
+} from '@vendure/core'
+import { totalCoveredByPayments } from '@vendure/core/dist/service/helpers/utils/order-utils'
 import { Baskets } from './basket'
 import { reason, type Refusal } from './connector'
 import type { CartState, HeldCard } from './entities'
@@ -18,7 +21,7 @@ export function cardsOf(payments: Payment[], state?: CartState): { payment: Paym
   })
 }
 
-/** Scrip's default. */
+/** Scrip's default, for cards that were stored without an expiry. */
 const RESERVATION_MILLIS = 15 * 60_000
 
 const masked = (code: string) => `…${code.slice(-4)}`
@@ -27,6 +30,7 @@ const masked = (code: string) => `…${code.slice(-4)}`
 export class GiftCards {
   constructor(
     private readonly orders: OrderService,
+    private readonly connection: TransactionalConnection,
     private readonly pricing: Pricing,
     private readonly baskets: Baskets,
     private readonly store: ScripStore,
@@ -79,11 +83,41 @@ export class GiftCards {
     return lost
   }
 
+  /**
+   * Reduces gift card payments, newest first, by the amount that the order is overpaid. It must run in the transaction that
+   * places the order, before the outbox charges the cards. Returns whether a payment changed.
+   */
+  async dropExcess(ctx: RequestContext, order: Order, state: CartState): Promise<boolean> {
+    if (Object.keys(state.cards).length === 0) return false
+    const payments = await this.orders.getOrderPayments(ctx, order.id)
+    const currency = order.currencyCode
+    let excess = this.baskets.toScrip(Math.max(totalCoveredByPayments({ payments } as Order, ['Authorized', 'Settled']) - order.totalWithTax, 0), currency)
+    let changed = false
+    for (const { payment, card } of cardsOf(payments, state).reverse()) {
+      if (excess === 0) break
+      const amount = Math.max(card.amount - excess, 0)
+      excess -= card.amount - amount
+      if (amount === 0) await this.orders.cancelPayment(ctx, payment.id)
+      else await this.connection.getRepository(ctx, Payment).update(payment.id, { amount: this.baskets.toShop(amount, currency) })
+      const warning = `The order was overpaid, so the payment by gift card ${masked(card.code)} was ${amount === 0 ? 'canceled' : 'reduced'}. `
+        + 'Make the storefront create a new payment intent after a gift card is added.'
+      await this.store.changeCart(ctx, order, (newest) => {
+        newest.cards[card.id].amount = amount
+        newest.warnings = [...newest.warnings ?? [], warning]
+      })
+      changed = true
+    }
+    return changed
+  }
+
   private async whyNot(ctx: RequestContext, order: Order, state: CartState, card: HeldCard): Promise<Refusal | { key: string } | undefined> {
-    // Without its PIN a card cannot be reserved anew. When the reservation is over she types it again.
-    if (card.pinAt) return Date.now() - card.pinAt < RESERVATION_MILLIS ? undefined : { key: 'pin_required' }
+    const isReserved = () => Date.now() < (card.reservedUntil ?? (card.pinAt ?? 0) + RESERVATION_MILLIS)
+    // The PIN is not stored, so the reservation cannot be renewed. Once it expires, the customer enters the card again.
+    if (card.pinAt) return isReserved() ? undefined : { key: 'pin_required' }
     const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id: card.id, code: card.code, due: card.amount }, askingOf(ctx))
-    if (held.ok) return held.payment.amount < card.amount ? { key: 'gift_amount_exceeded' } : undefined
-    return held.refusal.key === 'unchecked' ? undefined : held.refusal
+    if (!held.ok) return held.refusal.key === 'unchecked' && isReserved() ? undefined : held.refusal
+    if (held.payment.amount < card.amount) return { key: 'gift_amount_exceeded' }
+    await this.store.changeCart(ctx, order, (newest) => (newest.cards[card.id] = held.payment))
+    return undefined
   }
 }

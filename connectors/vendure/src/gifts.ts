@@ -65,7 +65,7 @@ export class Gifts {
     const variant = await this.variantOf(ctx, gift.id)
     const inCart = order.lines.filter((line) => idsAreEqual(line.productVariant.id, variant?.id)).reduce((n, line) => n + line.quantity, 0)
     if (!variant || (await this.modifier.constrainQuantityToSaleable(ctx, variant, gift.quantity, 0, inCart)) < gift.quantity) {
-      Logger.warn(`Order ${order.code} gets no gift "${gift.id}": ${variant ? 'it is out of stock' : 'no variant has this SKU'}.`, LOG)
+      Logger.warn(`Order ${order.code} did not receive the gift "${gift.id}": ${variant ? 'it is out of stock' : 'no variant has this SKU'}.`, LOG)
       return undefined
     }
     const line = await this.modifier.getOrCreateOrderLine(ctx, order, variant.id)

@@ -1,4 +1,5 @@
 export { ScripPlugin } from './plugin'
+export { ScripBeyondLimitEvent } from './events'
 export { giftCardHandler } from './gift-card.handler'
 export { manageScrip } from './api'
 export type { ScripPluginOptions } from './options'

@@ -2,13 +2,14 @@ import { Inject, Injectable } from '@nestjs/common'
 import { Logger } from '@vendure/core'
 import { optionsFromEnv, Scrip } from './connector'
 import { LOG, OPTIONS, type ScripPluginOptions } from './options'
+import { ScripStore } from './store'
 
 /** The minor versions whose inner methods the tests have run against. */
 const KNOWN_VERSIONS = ['3.7', '3.8']
 
 export function whyNotFor(version: string): string | undefined {
   if (KNOWN_VERSIONS.some((known) => version.startsWith(`${known}.`))) return undefined
-  return `This plugin knows Vendure ${KNOWN_VERSIONS.join(' and ')}, and the shop runs ${version}. Install a newer plugin.`
+  return `This plugin supports Vendure ${KNOWN_VERSIONS.join(' and ')}, but the shop runs ${version}. Install a newer plugin.`
 }
 
 /** The process's one client of Scrip, and whether the plugin works. */
@@ -18,9 +19,10 @@ export class Link {
   /** Why the plugin is switched off, if it is. */
   off: string | undefined = 'The shop has not finished starting.'
 
-  constructor(@Inject(OPTIONS) { url, appId, token, timeoutMs, pauseMs }: ScripPluginOptions) {
+  constructor(@Inject(OPTIONS) { url, appId, token, timeoutMs, pauseMs, requireReservation }: ScripPluginOptions, store: ScripStore) {
     const env = optionsFromEnv()
     const log = (level: 'warn' | 'error', text: string) => Logger[level](text, LOG)
-    this.scrip = new Scrip({ url: url ?? env.url, appId: appId ?? env.appId, token: token ?? env.token, timeoutMs, pauseMs, log })
+    const address = { url: url ?? env.url, appId: appId ?? env.appId, token: token ?? env.token }
+    this.scrip = new Scrip({ ...address, timeoutMs, pauseMs, requireReservation, log, codesInUse: (code) => store.codesInUse(code) })
   }
 }

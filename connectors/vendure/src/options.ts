@@ -9,8 +9,10 @@ export interface ScripPluginOptions {
   token?: string
   /** How long one request of a shopper waits for Scrip, in sum. By default 300. */
   timeoutMs?: number
-  /** How long Scrip is not asked after three failures in a row. By default 30,000. */
+  /** The circuit breaker's longest pause. By default 30,000. */
   pauseMs?: number
+  /** During an outage, these codes apply only while they are reserved. Recommended for limited codes. By default none. */
+  requireReservation?: boolean | ((code: string) => boolean)
   /** The first wait before an order is sent again. It grows with each attempt. By default 1,000. */
   retryMs?: number
   /** How long an order rests if the process that was sending it has died. By default 30,000. */

@@ -14,6 +14,7 @@ import { History } from './history'
 import { Link, whyNotFor } from './link'
 import { ScripTables1798243200000 } from './migration'
 import { LOG, OPTIONS, type ScripPluginOptions } from './options'
+import { PaymentIntents } from './payment-intents'
 import { Pricing } from './pricing'
 import { ShopReader } from './reader'
 import { ScripStore } from './store'
@@ -29,7 +30,7 @@ import { ScripStore } from './store'
   entities: [ScripCart, ScripOutboxRow, ScripValue],
   providers: [
     { provide: OPTIONS, useFactory: () => ScripPlugin.options },
-    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftCards, Checkout, Cancellations, ShopReader, Follower, History,
+    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftCards, Checkout, PaymentIntents, Cancellations, ShopReader, Follower, History,
   ],
   adminApiExtensions: { schema: adminSchema, resolvers: [AdminResolver, NoticeResolver] },
   shopApiExtensions: { schema: shopSchema, resolvers: [NoticeResolver] },
@@ -61,6 +62,7 @@ export class ScripPlugin implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly codes: Codes,
     private readonly gifts: Gifts,
     private readonly checkout: Checkout,
+    private readonly intents: PaymentIntents,
     private readonly cancellations: Cancellations,
     private readonly follower: Follower,
     private readonly history: History,
@@ -68,12 +70,12 @@ export class ScripPlugin implements OnApplicationBootstrap, OnModuleDestroy {
 
   async onApplicationBootstrap(): Promise<void> {
     this.link.off = whyNotFor(VENDURE_VERSION)
-    if (!this.link.off && !(await this.store.hasTables())) this.link.off = 'Its tables are missing. Run the migrations, and start the shop again.'
+    if (!this.link.off && !(await this.store.hasTables())) this.link.off = 'Its tables are missing. Run the migrations and restart the shop.'
     if (this.link.off) {
-      Logger.error(`Scrip is switched off, and the shop sells without its codes and cards. ${this.link.off}`, LOG)
+      Logger.error(`The Scrip plugin is disabled; the shop is running without Scrip codes and gift cards. ${this.link.off}`, LOG)
       return
     }
-    for (const part of [this.pricing, this.codes, this.gifts, this.checkout, this.cancellations, this.follower]) part.install()
+    for (const part of [this.pricing, this.codes, this.gifts, this.checkout, this.intents, this.cancellations, this.follower]) part.install()
     await this.history.install()
   }
 

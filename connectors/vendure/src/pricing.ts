@@ -22,9 +22,9 @@ export class RefusedInEdit extends Error {
   }
 }
 
-const UNANSWERED = 'Scrip does not answer, so the discount cannot be computed anew. Nothing was changed. Try again later.'
+const UNANSWERED = 'Scrip is unavailable, so the discount cannot be recalculated. Nothing was changed. Try again later.'
 const withoutGift = ({ code, id, quantity }: Gift) => (
-  `${code} gives ${quantity} × "${id}", which the order lacks. Nothing was changed. Add the gift together with the code, and it is free.`
+  `${code} gives ${quantity} × "${id}", which is not in the order. Nothing was changed. Add the gift in the same edit as the code to make it free.`
 )
 
 /** What Vendure's calculation needs of an order. */

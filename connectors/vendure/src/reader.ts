@@ -31,7 +31,8 @@ function statusOf(order: Order): library.Order['status'] {
   if (order.state === 'Cancelled') return keepsShipping(order) ? 'fulfilled' : 'cancelled'
   if (order.state === 'Shipped' || order.state === 'Delivered') return 'fulfilled'
   const states = order.payments.map((payment) => payment.state)
-  return order.state !== 'PaymentAuthorized' && states.includes('Settled') && !states.includes('Authorized') ? 'paid' : 'placed'
+  const covered = states.includes('Settled') || order.totalWithTax === 0
+  return order.state !== 'PaymentAuthorized' && covered && !states.includes('Authorized') ? 'paid' : 'placed'
 }
 
 @Injectable()
@@ -56,7 +57,7 @@ export class ShopReader implements library.Shop, library.History {
       return { ...card, refunded: this.baskets.toScrip(sum(refunds.map((refund) => refund.total)), order.currencyCode) }
     })
     const lines = basket.lines.map((line) => ({ ...line, tax: this.taxOf(order, line) }))
-    return { ...this.sold(order), ...basket, status, lines, cards, cartId: order.code, discounts: this.baskets.discounts(order, state) }
+    return { ...this.sold(order), ...basket, status, lines, cards, cartId: order.code, discounts: this.baskets.discounts(order, state), warnings: state?.warnings }
   }
 
   async changedSince(since: Date, cursor?: string): Promise<library.Page<string>> {

@@ -26,6 +26,11 @@ export class ScripStore implements Store {
     return (await this.connection.getRepository(ctx, ScripCart).findOneBy({ orderCode: order.code }))?.state
   }
 
+  async codesInUse(orderCode: string): Promise<string[]> {
+    const state = await this.cart(undefined, { code: orderCode })
+    return state ? [...state.codes, ...Object.values(state.cards).map(({ code }) => code)] : []
+  }
+
   /** Changes the newest state of the cart. Other requests for this order wait until the transaction ends. */
   async changeCart(ctx: RequestContext, order: Order, change: (state: CartState) => void): Promise<CartState> {
     await this.lock(ctx, order)

@@ -7,10 +7,11 @@ import { faults } from './faults.mjs'
 import { installation } from './installation.mjs'
 import { january } from './january.mjs'
 import { orders } from './orders.mjs'
+import { payments } from './payments.mjs'
 import { close, open } from './rig/world.mjs'
 
 describe('a Vendure shop with Scrip', () => {
   before(open)
   after(close)
-  for (const part of [installation, carts, cards, orders, january, faults, audit]) describe(part.name, { timeout: 600_000 }, part)
+  for (const part of [installation, carts, cards, payments, orders, january, faults, audit]) describe(part.name, { timeout: 600_000 }, part)
 })

@@ -32,7 +32,7 @@ export function audit() {
       const orders = sold.filter((order) => order.couponCodes.some((typed) => typed.normalize('NFKC').toUpperCase() === code))
       assert.equal(await merchant.uses(code) + beyond.filter((entry) => entry.code === code).length, orders.length, code)
     }
-    assert.deepEqual(beyond.map(({ code }) => code).sort(), ['CONTESTED', 'REPORTED'])
+    assert.deepEqual(beyond.map(({ code }) => code).sort(), ['CONTESTED', 'REPORTED', 'TOO-LATE'])
   })
 
   it('each card has lost what it has paid in the shop', async () => {

@@ -53,7 +53,7 @@ export function faults() {
     assert.equal((await staff.ask('{ scripOutbox { waiting } }')).waiting, 3)
     assert.equal((await staff.ask('{ scripConnection { ok } }')).ok, false)
     await staff.move(exchanged, 'Modifying')
-    assert.match((await staff.modify(exchanged, { addItems: [{ productVariantId: VARIANTS.MUG, quantity: 8 }] })).message, /Scrip does not answer/)
+    assert.match((await staff.modify(exchanged, { addItems: [{ productVariantId: VARIANTS.MUG, quantity: 8 }] })).message, /Scrip is unavailable/)
     assert.equal((await staff.order(exchanged)).totalWithTax, exchanged.totalWithTax)
     await staff.move(exchanged, 'PaymentSettled')
     assert.deepEqual(offOf(await staff.cancel(exchanged, unitsOf(exchanged, 'POT', 2))), { HELLO: 200 })

@@ -23,8 +23,8 @@ export function installation() {
     await staff.signIn()
     await stock()
     await merchant.code('HELLO', TEN_PERCENT)
-    assert.match(world.server.said, /Scrip is switched off.*the shop runs 3\.99\.0/)
-    assert.match((await staff.ask(CONNECTION)).findings[0].text, /switched off.*3\.99\.0/)
+    assert.match(world.server.said, /Scrip plugin is disabled.*the shop runs 3\.99\.0/)
+    assert.match((await staff.ask(CONNECTION)).findings[0].text, /disabled.*3\.99\.0/)
     const shopper = await new Shopper(history.email).add({ POT: 1 })
     assert.equal((await shopper.type('HELLO')).errorCode, 'COUPON_CODE_INVALID_ERROR')
     await shopper.toPayment()
@@ -40,13 +40,13 @@ export function installation() {
       UPDATE "order" SET "orderPlacedAt" = "orderPlacedAt" - interval '30 days', "updatedAt" = "updatedAt" - interval '30 days'`)
     await startShop('server')
     assert.match(world.server.said, /Successfully ran migration: ScripTables/)
-    assert.doesNotMatch(world.server.said, /does not match|switched off/)
+    assert.doesNotMatch(world.server.said, /does not match|plugin is disabled/)
   })
 
   it('the page says that the connection works, to staff only', async () => {
     const connection = await staff.ask(CONNECTION)
     assert.deepEqual([connection.ok, connection.project], [true, { currency: 'EUR' }], JSON.stringify(connection.findings))
-    assert.match(connection.findings.find(({ key }) => key === 'currency').text, /counts in EUR, and the shop sells in USD, JPY/)
+    assert.match(connection.findings.find(({ key }) => key === 'currency').text, /currency is EUR, but the shop sells in USD, JPY/)
     await assert.rejects(Object.assign(new Shopper(), { path: 'admin-api' }).ask(CONNECTION), /not currently authorized/)
   })
 

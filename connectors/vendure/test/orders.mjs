@@ -52,7 +52,7 @@ export function orders() {
     await merchant.order(order)
     const [couponCodes, addItems] = [['HELLO', 'LATE-MUG'], [{ productVariantId: VARIANTS.MUG, quantity: 1 }]]
     await staff.move(order, 'Modifying')
-    assert.match((await staff.modify(order, { couponCodes })).message, /^LATE-MUG gives 1 × "MUG", which the order lacks/)
+    assert.match((await staff.modify(order, { couponCodes })).message, /^LATE-MUG gives 1 × "MUG", which is not in the order/)
     assert.match((await staff.modify(order, { couponCodes: ['TWO-MUGS'], addItems })).message, /^TWO-MUGS gives 2 × "MUG"/)
     await staff.move(order, 'PaymentSettled')
     assert.deepEqual([(await staff.order(order)).couponCodes, await merchant.uses('LATE-MUG')], [['HELLO'], 0])
@@ -85,7 +85,7 @@ export function orders() {
       await staff.move(order, 'Modifying')
       for (const input of [less, { adjustOrderLines: unitsOf(order, 'POT', 3) }, { couponCodes: ['HELLO'] }, { shippingMethodIds: [1] }]) {
         const { message } = await staff.modify(order, { ...input, refunds: [{ paymentId: order.payments[0].id }] })
-        assert.match(message, /^Scrip does not answer.*Nothing was changed/, JSON.stringify(input))
+        assert.match(message, /^Scrip is unavailable.*Nothing was changed/, JSON.stringify(input))
       }
       await staff.move(order, 'PaymentSettled')
       const same = await staff.order(order)

@@ -6,11 +6,13 @@ import { scripOf, whyOff } from '../lib/plugin'
 // The rest of the minute is for orders.
 const bringingMillis = 30_000
 
-/** Finds the orders whose events were lost, and sends what waits. */
+/** Deletes expired PINs, finds orders whose events were lost, and drains the outbox. */
 export default async function settle(container: MedusaContainer): Promise<void> {
+  const { client, tables } = scripOf(container)
+  if (await tables.exist()) await tables.deleteExpiredPins(client.now())
   const off = await whyOff(container)
   if (off) {
-    scripOf(container).client.log('warn', `The plugin for Scrip is switched off. ${off}`)
+    client.log('warn', `The Scrip plugin is disabled. ${off}`)
     return
   }
   await theOutbox().reconcile()

@@ -21,7 +21,7 @@ export function totalBeforeCards(cart: Cart): Exact {
 
 /**
  * Each card reserves what those before it leave. One that is `paying` reserves no more than the shopper has seen.
- * While Scrip is away a card pays what it had reserved.
+ * During an outage a card pays only while its reservation is live.
  */
 export async function holdCards(
   container: MedusaContainer, cart: Cart, { codes, cards }: { codes: string[]; cards: HeldCard[] }, { typed = [], paying = false }: { typed?: string[]; paying?: boolean },
@@ -32,14 +32,15 @@ export async function holdCards(
   const held: HeldCard[] = []
   const refused: Refusal[] = []
   let rest = minor(totalBeforeCards(cart), cart.currency_code)
-  for (const { code, pin, payment: had } of cards) {
+  for (const { code, pin, pinUntil, payment: had } of cards) {
     const due = paying ? Math.min(rest, had?.amount ?? 0) : rest
     const hold = due > 0 || typed.includes(code) ? await client.holdCard(question, { code, pin, due }, asking) : undefined
-    const away = hold?.ok === false && hold.refusal.key === 'unchecked' && !typed.includes(code)
+    const expired = had !== undefined && client.now() >= (had.reservedUntil ?? 0)
+    const away = hold?.ok === false && hold.refusal.key === 'unchecked' && !typed.includes(code) && !expired
     const payment = hold?.ok ? hold.payment : away && had ? { ...had, amount: Math.min(had.amount, due) } : undefined
     if (had && !payment) await client.releaseCard(had, asking)
     if (hold?.ok === false && !away) refused.push(hold.refusal)
-    else held.push({ code, pin, payment })
+    else held.push({ code, pin, pinUntil: payment?.reservedUntil ?? pinUntil, payment })
     rest -= payment?.amount ?? 0
   }
   return { cards: held, refused }

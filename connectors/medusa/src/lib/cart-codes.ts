@@ -79,8 +79,14 @@ function wanted(before: Held, named: string[], action: string = PromotionActions
   const cards = before.cards.filter((card) => stays(named.some((text) => meansCard(text, card))))
   const typed: string[] = []
   for (const text of action === PromotionActions.REMOVE ? [] : named) {
-    if (codes.some((code) => sameCode(text, code)) || cards.some((card) => meansCard(text, card))) continue
     const [, code = text, pin] = withPin.exec(text) ?? []
+    const known = cards.find((card) => meansCard(text, card))
+    if (known && pin && !known.pin) {
+      // The stored PIN was deleted when the reservation expired.
+      cards[cards.indexOf(known)] = { ...known, pin }
+      typed.push(known.code)
+    }
+    if (known || codes.some((other) => sameCode(text, other))) continue
     if (pin) cards.push({ code, pin })
     else codes.push(code)
     typed.push(code)

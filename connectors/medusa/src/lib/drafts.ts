@@ -40,12 +40,12 @@ async function addAdjustments({ container, input, output }: Step<{ order_id: str
   prepare(prepared, draft, (await offer(container, draft, codes)).discounts, await standIns(container, codes))
 }
 
-/** A draft may have waited for days. While Scrip is away the sale goes on. */
+/** A draft may have waited for days. During an outage it is still sold, unless its code requires a reservation. */
 async function confirm({ container, input }: Step<{ id: string }>): Promise<void> {
   const read = await readOrder(container, input.id)
   if (!read || read.held.codes.length === 0) return
   const { quote } = await offer(container, without(read.order, read.held.codes), read.held.codes, true)
-  const refusal = quote.refused.find(({ key }) => key !== 'unchecked')
+  const refusal = quote.refused.find(({ code, key }) => key !== 'unchecked' || scripOf(container).client.requiresReservation(code))
   if (refusal) throw refuse({ ...refusal, message: `${refusal.code}: ${refusal.message}` })
 }
 

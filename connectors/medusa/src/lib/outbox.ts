@@ -2,7 +2,7 @@
 
 import { container } from '@medusajs/framework'
 import { Modules, OrderStatus } from '@medusajs/framework/utils'
-import { type Order, Outbox, type Page } from '../connector'
+import { type BeyondLimit, type Order, Outbox, type Page } from '../connector'
 import { heldIdOf, numberOf, orderOf, readOrder } from './order'
 import { refundCards } from './order-refund'
 import { find, scripOf } from './plugin'
@@ -15,8 +15,12 @@ let outbox: Outbox | undefined
 
 export function theOutbox(): Outbox {
   const { client, tables, settings: { keepCodesOfCancelled, retryMs } } = scripOf(container)
-  outbox ??= new Outbox(client, tables, { readOrder: read, changedSince }, { keepCodesOfCancelled, retryMs })
+  outbox ??= new Outbox(client, tables, { readOrder: read, changedSince }, { keepCodesOfCancelled, retryMs, onBeyondLimit })
   return outbox
+}
+
+function onBeyondLimit({ ref: id, code, amount, key }: BeyondLimit): Promise<void> {
+  return container.resolve(Modules.EVENT_BUS).emit({ name: 'scrip.sold_beyond_limit', data: { id, code, amount, key } })
 }
 
 async function read(id: string, refunded = false): Promise<Order | undefined> {

@@ -2,7 +2,7 @@
 
 const sentences = {
   total_changed: {
-    en: 'Your total has changed. Please look at it again before you pay.',
+    en: 'Your total has changed. Please review it before you pay.',
     de: 'Ihr Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie bezahlen.',
   },
   gift_unavailable: {

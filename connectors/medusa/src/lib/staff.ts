@@ -67,7 +67,7 @@ export async function closeBeyondLimit(container: MedusaContainer, id: string): 
 
 export async function demandOn(container: MedusaContainer): Promise<void> {
   const off = await whyOff(container)
-  if (off) throw new MedusaError(MedusaError.Types.NOT_ALLOWED, `The plugin for Scrip is switched off. ${off}`)
+  if (off) throw new MedusaError(MedusaError.Types.NOT_ALLOWED, `The Scrip plugin is disabled. ${off}`)
 }
 
 async function ask(container: MedusaContainer, request: Request): Promise<Body> {

@@ -52,7 +52,7 @@ interface Handler {
 /** Extends all steps or none. Returns why none. */
 export function extend(version: string, extensions: Extension[]): string | undefined {
   if (!knownVersions.some((known) => version.startsWith(`${known}.`))) {
-    return `It knows Medusa ${knownVersions.join(' and ')}, and this is ${version}. Install a plugin that knows it.`
+    return `It supports Medusa ${knownVersions.join(' and ')}, but the shop runs ${version}. Install a compatible version of the plugin.`
   }
   const found: [Handler, Extension][] = []
   for (const extension of extensions) {

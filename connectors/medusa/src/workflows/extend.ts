@@ -14,5 +14,5 @@ const { version } = require('@medusajs/medusa/package.json') as { version: strin
 const unfit = extend(version, [...cartCodes, ...checkout, ...orderEdits, ...drafts])
 if (unfit) {
   switchOff(unfit)
-  container.resolve(ContainerRegistrationKeys.LOGGER).error(`The plugin for Scrip is switched off. ${unfit}`)
+  container.resolve(ContainerRegistrationKeys.LOGGER).error(`The Scrip plugin is disabled. ${unfit}`)
 }

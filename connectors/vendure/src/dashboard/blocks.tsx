@@ -9,9 +9,9 @@ export function Connection() {
   return (
     <div className="space-y-3 text-sm">
       <Badge variant={data.ok ? 'success' : 'destructive'}>{data.ok ? 'Connected' : 'Not working'}</Badge>
-      {data.project && <p>Project “{data.project.name}” in {data.project.currency}, at {data.url}. It answers in {Math.round(data.millis ?? 0)} ms.</p>}
+      {data.project && <p>Project “{data.project.name}” in {data.project.currency}, at {data.url}. Response time: {Math.round(data.millis ?? 0)} ms.</p>}
       {data.findings.map(({ key, level, text }) => <p key={key} className={level === 'error' ? 'text-destructive' : undefined}>{text}</p>)}
-      {data.project && data.consoleUrl && <p><Outside href={data.consoleUrl}>Open Scrip’s console</Outside></p>}
+      {data.project && data.consoleUrl && <p><Outside href={data.consoleUrl}>Open the Scrip console</Outside></p>}
       <Button variant="outline" disabled={isFetching} onClick={() => void refetch()}>Check again</Button>
     </div>
   )
@@ -26,16 +26,16 @@ export function Outbox() {
   const next = skip + data.problems.length
   return (
     <div className="space-y-3 text-sm">
-      <p>Waiting to be sent: {data.waiting}. With a problem: {data.totalProblems}.</p>
+      <p>Pending: {data.waiting}. With problems: {data.totalProblems}.</p>
       <Problem text={(error ?? retry.error)?.message} />
       <List heads={['Order', 'State', 'Problem', '']}>
         {data.problems.map((row) => (
           <TableRow key={row.orderCode}>
             <TableCell><OrderLink {...row} /></TableCell>
-            <TableCell><Badge variant={row.waiting ? 'secondary' : 'destructive'}>{row.waiting ? 'Waiting' : 'Refused'}</Badge></TableCell>
+            <TableCell><Badge variant={row.waiting ? 'secondary' : 'destructive'}>{row.waiting ? 'Pending' : 'Needs attention'}</Badge></TableCell>
             <TableCell className="whitespace-pre-line">{row.problem}</TableCell>
             <TableCell>
-              <Button variant="outline" size="sm" disabled={retry.isPending} onClick={() => retry.mutate({ orderCode: row.orderCode })}>Send again</Button>
+              <Button variant="outline" size="sm" disabled={retry.isPending} onClick={() => retry.mutate({ orderCode: row.orderCode })}>{row.waiting ? 'Retry' : 'Retry or dismiss'}</Button>
             </TableCell>
           </TableRow>
         ))}
@@ -55,7 +55,7 @@ export function SoldBeyondLimit() {
     <div className="space-y-3 text-sm">
       <p>Open: {data.totalItems}.</p>
       <Problem text={error?.message} />
-      <List heads={['Order', 'Code', 'Beyond the limit', 'Why']}>
+      <List heads={['Order', 'Code', 'Excess amount', 'Reason']}>
         {data.items.map((sale) => (
           <TableRow key={sale.id}>
             <TableCell><OrderLink {...sale} /></TableCell>
@@ -65,7 +65,7 @@ export function SoldBeyondLimit() {
           </TableRow>
         ))}
       </List>
-      {data.totalItems > 0 && consoleUrl && <p><Outside href={`${consoleUrl.replace(/\/$/, '')}/sold-beyond-limit`}>See all, and mark them as done</Outside></p>}
+      {data.totalItems > 0 && consoleUrl && <p><Outside href={`${consoleUrl.replace(/\/$/, '')}/sold-beyond-limit`}>Review in the Scrip console</Outside></p>}
     </div>
   )
 }
@@ -82,8 +82,8 @@ export function BringAlong() {
         ))}
       </ul>
       <Problem text={start.error?.message ?? data.problem} />
-      {start.isSuccess && !data.done && <p>The shop’s worker is at it. You can leave this page.</p>}
-      <Button disabled={start.isPending} onClick={() => start.mutate({})}>{data.done ? 'Bring along again' : 'Bring along'}</Button>
+      {start.isSuccess && !data.done && <p>The import is running in the background. You can leave this page.</p>}
+      <Button disabled={start.isPending} onClick={() => start.mutate({})}>{data.done ? 'Import again' : 'Import history'}</Button>
     </div>
   )
 }

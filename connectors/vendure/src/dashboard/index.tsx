@@ -6,16 +6,16 @@ function ScripPage() {
     <Page pageId="scrip">
       <PageTitle>Scrip</PageTitle>
       <PageLayout>
-        <PageBlock column="main" blockId="outbox" title="Orders on their way to Scrip">
+        <PageBlock column="main" blockId="outbox" title="Order synchronization">
           <Outbox />
         </PageBlock>
-        <PageBlock column="main" blockId="sold-beyond-limit" title="Sold beyond the limit" description="The shop gave these while Scrip was away. The orders stay as they are.">
+        <PageBlock column="main" blockId="sold-beyond-limit" title="Over-limit sales" description="These orders received more than a code or gift card allowed, for example after a late payment or an outage. The orders are unchanged.">
           <SoldBeyondLimit />
         </PageBlock>
         <PageBlock column="side" blockId="connection" title="Connection">
           <Connection />
         </PageBlock>
-        <PageBlock column="side" blockId="bring-along" title="Bring along" description="Customers, products and the orders of two years, so that rules know who is new.">
+        <PageBlock column="side" blockId="bring-along" title="History" description="Import customers, products and two years of orders so that first-order rules recognize existing customers.">
           <BringAlong />
         </PageBlock>
       </PageLayout>

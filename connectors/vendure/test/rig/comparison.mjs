@@ -1,4 +1,4 @@
-// The table "The same figures on both sides" of the README. Each side is read through its API.
+// The table "Reconciliation" of the README. Each side is read through its API.
 import assert from 'node:assert/strict'
 import { ORDER } from './people.mjs'
 import { scrip, world } from './world.mjs'

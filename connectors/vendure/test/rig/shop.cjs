@@ -6,7 +6,9 @@ const role = process.argv[2]
 if (role === 'first') require('@vendure/core/dist/version').VENDURE_VERSION = '3.99.0'
 
 const core = require('@vendure/core')
-const { ScripPlugin } = require('@scrip/vendure-plugin')
+const { MolliePlugin } = require('@vendure/payments-plugin/package/mollie')
+const { StripePlugin } = require('@vendure/payments-plugin/package/stripe')
+const { ScripBeyondLimitEvent, ScripPlugin } = require('@scrip/vendure-plugin')
 
 process.on('disconnect', () => process.exit(1))
 
@@ -31,7 +33,10 @@ const config = {
   plugins: [
     core.DefaultJobQueuePlugin.init({ pollInterval: 500 }),
     // A busy machine must not pass for a slow Scrip, and the tests are not to wait half a minute after each fault.
-    ScripPlugin.init({ timeoutMs: 2000, pauseMs: 1000, retryMs: 20, leaseMs: 3000 }),
+    ScripPlugin.init({ timeoutMs: 2000, pauseMs: 1000, retryMs: 20, leaseMs: 3000, requireReservation: true }),
+    StripePlugin.init({}),
+    // The shop has no Mollie payment method, so the plugin never creates an API client.
+    MolliePlugin.init({ vendureHost: 'http://127.0.0.1' }),
   ],
 }
 
@@ -41,7 +46,11 @@ const initial = {
   countries: [{ code: 'DE', name: 'Germany', zone: 'Europe' }, { code: 'CH', name: 'Switzerland', zone: 'Europe' }],
   taxRates: [{ name: 'Standard', percentage: 19 }, { name: 'Reduced', percentage: 7 }, { name: 'Zero', percentage: 0 }, { name: 'High', percentage: 25 }],
   shippingMethods: [{ name: 'Parcel', price: 490, taxRate: 19 }],
-  paymentMethods: [{ name: 'Provider', handler: { code: 'provider', arguments: [] } }, { name: 'Gift card', handler: { code: 'scrip-gift-card', arguments: [] } }],
+  paymentMethods: [
+    { name: 'Provider', handler: { code: 'provider', arguments: [] } },
+    { name: 'Gift card', handler: { code: 'scrip-gift-card', arguments: [] } },
+    { name: 'Stripe', handler: { code: 'stripe', arguments: ['apiKey', 'webhookSecret'].map((name) => ({ name, value: 'stand-in' })) } },
+  ],
   collections: [],
 }
 
@@ -65,6 +74,7 @@ async function main() {
   if (role === 'first') return require('@vendure/core/cli').populate(() => core.bootstrap(config), initial, 'products.csv')
   await core.runMigrations(config)
   const app = await core.bootstrap(config)
+  app.get(core.EventBus).ofType(ScripBeyondLimitEvent).subscribe(({ sale }) => console.log('event', sale.orderId, sale.code, sale.amount, sale.key))
   process.on('message', (call) => webhook(app, call).catch((error) => error.message).then((said) => process.send(said)))
 }
 

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { StripeStandIn } from '../../../testing/stripe.mjs'
 import { startPostgres } from './postgres.mjs'
 import { end, endAll, freePort, run, start, until } from './processes.mjs'
 import { RealScrip } from './scrip.mjs'
@@ -11,6 +12,8 @@ import { RealScrip } from './scrip.mjs'
 const PLUGIN = resolve(import.meta.dirname, '../..')
 
 export const scrip = new RealScrip()
+export const stripe = new StripeStandIn()
+const stripeEnv = await stripe.start()
 export const world = { folder: '', port: 0, database: undefined, server: undefined, worker: undefined, log: [] }
 
 export async function open() {
@@ -41,7 +44,7 @@ async function install() {
 }
 
 export async function startShop(role) {
-  const env = { ...scrip.shopEnv, PORT: world.port, PGPORT: world.database.port, VENDURE_DISABLE_TELEMETRY: 'true', NO_COLOR: '1' }
+  const env = { ...scrip.shopEnv, ...stripeEnv, PORT: world.port, PGPORT: world.database.port, VENDURE_DISABLE_TELEMETRY: 'true', NO_COLOR: '1' }
   const child = start(process.execPath, ['shop.cjs', role], { cwd: join(world.folder, 'shop'), env, stdio: ['ignore', 'pipe', 'pipe', 'ipc'] })
   world[role === 'worker' ? 'worker' : 'server'] = child
   world.log.push(child)

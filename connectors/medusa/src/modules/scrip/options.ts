@@ -9,6 +9,7 @@ const schema = z.object({
   // Medusa's lock of a cart lasts ten seconds.
   timeoutMs: z.number().positive().max(5000).optional(),
   pauseMs: z.number().nonnegative().optional(),
+  requireReservation: z.custom<boolean | ((code: string) => boolean)>((value) => ['boolean', 'function'].includes(typeof value), 'must be a boolean or a function').optional(),
   retryMs: z.number().positive().optional(),
   language: z.string().optional(),
   orderPrefix: z.string().default(''),
@@ -23,5 +24,5 @@ export function settingsOf(options: unknown): Settings {
   const read = schema.safeParse(options ?? {})
   if (read.success) return read.data
   const faults = read.error.issues.map((issue) => [...issue.path, issue.message].join(': '))
-  throw new MedusaError(MedusaError.Types.INVALID_ARGUMENT, `The options of @scrip/medusa are wrong. ${faults.join('. ')}.`)
+  throw new MedusaError(MedusaError.Types.INVALID_ARGUMENT, `Invalid @scrip/medusa options. ${faults.join('. ')}.`)
 }

@@ -23,8 +23,9 @@ export default class ScripService extends MedusaService({ ScripCart, ScripOutbox
     const logger = dependencies[ContainerRegistrationKeys.LOGGER]
     const env = optionsFromEnv()
     this.settings = settingsOf(options)
-    const { url = env.url, appId = env.appId, token = env.token, timeoutMs, pauseMs } = this.settings
-    this.client = new Scrip({ url, appId, token, timeoutMs, pauseMs, log: (level, text) => logger[level](text) })
+    const { url = env.url, appId = env.appId, token = env.token, timeoutMs, pauseMs, requireReservation } = this.settings
+    const codesInUse = (id: string) => this.tables.codesInUse(id)
+    this.client = new Scrip({ url, appId, token, timeoutMs, pauseMs, requireReservation, codesInUse, log: (level, text) => logger[level](text) })
     this.tables = new Tables(dependencies[ContainerRegistrationKeys.PG_CONNECTION])
   }
 }

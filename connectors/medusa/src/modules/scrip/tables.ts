@@ -14,8 +14,10 @@ export interface Held {
 
 export interface HeldCard {
   code: string
-  /** Each new reservation needs it. It is forgotten when the cart has become an order. */
+  /** Needed to renew the reservation. Deleted when the order is placed, or after `pinUntil`. */
   pin?: string
+  /** When the card's latest reservation expires, in Unix milliseconds. */
+  pinUntil?: number
   /** Absent while nothing is left for this card to pay. */
   payment?: CardPayment
 }
@@ -40,6 +42,26 @@ export class Tables implements Store {
 
   async hold(id: string, held: Held): Promise<void> {
     await this.db('scrip_cart').insert({ id, held: JSON.stringify(held), updated_at: new Date() }).onConflict('id').merge()
+  }
+
+  /** Compare-and-set, for callers that do not hold the cart's lock. A concurrent change wins. */
+  async replaceHeld(id: string, before: Held, after: Held): Promise<void> {
+    await this.db('scrip_cart').where({ id }).whereRaw('held = ?::jsonb', [JSON.stringify(before)]).update({ held: JSON.stringify(after), updated_at: new Date() })
+  }
+
+  async codesInUse(id: string): Promise<string[]> {
+    const held = await this.held(id)
+    return held ? [...held.codes, ...held.cards.map(({ code }) => code)] : []
+  }
+
+  /** A PIN stored without `pinUntil` expires with Scrip's default reservation, after 15 minutes. */
+  async deleteExpiredPins(now: number): Promise<void> {
+    const cards = "jsonb_array_elements(held -> 'cards') with ordinality as cards(card, place)"
+    const expired = "card -> 'pin' is not null and coalesce(cast(card ->> 'pinUntil' as numeric), extract(epoch from updated_at + interval '15 minutes') * 1000) <= :now"
+    await this.db.raw(`
+      update scrip_cart
+      set held = jsonb_set(held, '{cards}', (select jsonb_agg(case when ${expired} then card - 'pin' else card end order by place) from ${cards}))
+      where jsonb_path_exists(held, '$.cards[*].pin') and deleted_at is null and exists (select from ${cards} where ${expired})`, { now })
   }
 
   async mark(ref: string): Promise<void> {

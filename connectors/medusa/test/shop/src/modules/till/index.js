@@ -1,4 +1,4 @@
-// A payment provider whose outcome the test chooses. No real one can be reached from a test.
+// A payment provider whose outcome the test chooses.
 const { randomUUID } = require('node:crypto')
 const { AbstractPaymentProvider, ModuleProvider, Modules } = require('@medusajs/framework/utils')
 
@@ -9,7 +9,8 @@ class Till extends AbstractPaymentProvider {
 
   initiatePayment = async ({ data, amount }) => ({ id: randomUUID(), data: { ...data, asked: Number(amount.value ?? amount) } })
   authorizePayment = async ({ data }) => ({ data, status: data.outcome === 'error' ? 'error' : 'captured' })
-  getPaymentStatus = this.authorizePayment
+  // No money moves before authorizePayment.
+  getPaymentStatus = async ({ data }) => ({ data, status: 'pending' })
   getWebhookActionAndData = async ({ data }) => ({ action: data.action, data: { session_id: data.session_id, amount: data.amount } })
   capturePayment = same
   cancelPayment = same
