@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# connectors.sh pack | test | changed FOLDER: make connectors, make test-connectors, and what .ci/run asks about Medusa.
+# Implements make connectors (pack) and make test-connectors (test).
 # npm packages go into the repository. PHP is installed system-wide, and only on Debian as root.
 set -euo pipefail
 cd "$(dirname "$0")/../connectors"
 
 fail() { echo "connectors: $1" >&2; exit 1; }
 
-# With an older Node.js than package.json names, a build fails after minutes, and does not say why.
+# Check early: with an old Node.js the build fails after minutes, with an unclear error.
 need_node() {
 	local least has
 	least=$(sed -n 's/.*"node": *">=\([0-9.]*\)".*/\1/p' "$1/package.json")
@@ -18,9 +18,9 @@ need_node() {
 need_packages() {
 	need_node "$1"
 	! grep -q '"resolved": "http' "$1/package-lock.json" ||
-		fail "connectors/$1/package-lock.json names a registry: its .npmrc must say omit-lockfile-registry-resolved=true"
+		fail "connectors/$1/package-lock.json contains registry URLs: its .npmrc must set omit-lockfile-registry-resolved=true"
 	[ "$1/node_modules/.package-lock.json" -nt "$1/package-lock.json" ] && return
-	echo "connectors: npm packages of $1"
+	echo "connectors: installing npm packages for $1"
 	(cd "$1" && npm ci --no-audit --no-fund --loglevel=error)
 	touch "$1/node_modules/.package-lock.json"
 }
@@ -41,7 +41,7 @@ need_php() {
 	has_php || fail "the tests of connectors/php need PHP 8.1 or later, phpcs and phpmd (Debian: ${packages[*]})"
 }
 
-# pack NAME...: all of them without a name. Medusa is the last, since it needs the newest Node.js.
+# pack NAME...: defaults to all. Medusa comes last because it needs the newest Node.js.
 pack() {
 	[ $# -gt 0 ] || set -- php node vendure medusa
 	mkdir -p ../dist
@@ -54,16 +54,17 @@ pack() {
 			echo "dist/$file"
 			continue
 		fi
-		[ -f "$name/package.json" ] || fail "there is no connector $name"
+		[ -f "$name/package.json" ] || fail "unknown connector $name"
 		need_packages "$name"
 		local output
-		output=$(cd "$name" && npm pack --loglevel=error --pack-destination ../../dist) || fail "connectors/$name does not build: $output"
+		output=$(cd "$name" && npm pack --loglevel=error --pack-destination ../../dist) || fail "connectors/$name failed to build: $output"
 		echo "dist/${output##*$'\n'}"
 	done
 }
 
 test_all() {
 	need_packages node
+	node/node_modules/.bin/oxlint --deny-warnings testing
 	npm --prefix node test
 	need_php
 	(cd php && phpcs -q && phpmd src text phpmd.xml && php test/run.php)
@@ -73,17 +74,8 @@ test_all() {
 	fi
 }
 
-# Since CI_BASE, else since this branch left main, else in the last commit. Without that much history, everything has changed.
-changed() {
-	local base=${CI_BASE:-$(git merge-base HEAD main 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null || git rev-parse HEAD)}
-	[ -n "${CI_BASE:-}" ] || [ "$base" != "$(git rev-parse HEAD)" ] || base=HEAD~
-	# A plugin compiles the library as its own source.
-	[ -d "$1" ] && ! git diff --quiet "$base" -- "$1" node/src node/embed.mjs 2>/dev/null
-}
-
 case ${1:-} in
 pack) pack "${@:2}" ;;
 test) test_all ;;
-changed) changed "$2" ;;
-*) fail "say pack, test or changed FOLDER" ;;
+*) fail "usage: connectors.sh pack [NAME...] | test" ;;
 esac
