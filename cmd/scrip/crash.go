@@ -18,7 +18,7 @@ const (
 // directory, because standard error is often lost with its container. It does nothing until the
 // directory is initialized, and a failure does not prevent start-up.
 func recordCrashes(dir string, log *slog.Logger) {
-	if !hasData(dir) {
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() || !hasData(dir) {
 		return
 	}
 	if err := setCrashFile(filepath.Join(dir, crashFile)); err != nil {
