@@ -40,7 +40,7 @@ func TestRulesAreTriedBeforeTheyHold(t *testing.T) {
 	draft := `"rules":{"1":{"name":"order.items.count","conditions":{"$is":[2]}},"2":{"name":"redemption.metadata","property":"till","conditions":{"$is":[7]}},
 		"3":{"name":"customer.first_order","conditions":{"$is":[true]}},"4":{"name":"redemption.count","conditions":{"$less_than_or_equal":[1]}}`
 	f(`{"last":5,`+draft+`,"logic":"1 and 2 and 4 and not 3"}}`, 1, "  ")
-	f(`{"last":1,`+draft+`}}`, 0, "customer_rules_violated 3 customer.first_order is 1; wanted: 0")
+	f(`{"last":1,`+draft+`}}`, 0, "customer_rules_violated 3 customer.first_order is 1; expected: 0")
 	f(`{"samples":[{"order":{"items":[{"product_id":"a","quantity":2}]},"customer":{"source_id":"new"},"metadata":{"till":7}}],`+draft+`}}`, 1, "  ")
 	_, err := w.offers.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, `{}`))
 	w.wants(err, wire.KeyInvalidPayload)

@@ -54,7 +54,7 @@ func describeWatch(desc func(room, name, help string, labels ...string) *prometh
 		used: desc("engine", "campaign_limit_used_ratio",
 			"Highest usage ratio, from 0 to 1, of a campaign-wide limit, for the campaigns closest to their limits.", "campaign"),
 		refused: desc("engine", "refused_changes",
-			"1 while this node rejects all writes, including redemptions, with disk_full or capacity.", "error"),
+			"1 while this node rejects all changes, including redemptions, with disk_full or capacity.", "error"),
 		guesses: desc("engine", "key_unknown_codes_total", "Unknown codes requested per API key, for the keys with the highest counts.", "key"),
 	}
 }

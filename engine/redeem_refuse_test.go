@@ -60,7 +60,7 @@ func TestRefusalsInOrderOfPrecedence(t *testing.T) {
 			{"CODE", nobody, wire.KeyVoucherDisabled, "The campaign is disabled", func() { switchCampaign(true) }},
 			{"CODE", nobody, wire.KeyVoucherNotActive, "It starts at 2090-01-01T00:00:00.000Z", func() { editCampaign(`{"start_date":null}`) }},
 			{"CODE", nobody, wire.KeyVoucherExpired, "It expired at 2020-01-01T00:00:00.000Z", func() { edit(`{"expiration_date":null}`) }},
-			{"CODE", nobody, wire.KeyMissingCustomer, "", nil},
+			{"CODE", nobody, wire.KeyMissingCustomer, "Identify the customer by id, source_id, email or phone", nil},
 			{"CODE", `,"customer":{"source_id":"bob"}`, wire.KeyCustomerRulesViolated, "The voucher belongs to another customer", nil},
 			{"CODE", `,"customer":{"source_id":"ann"}`, wire.KeyMissingOrder, "", nil},
 			{"CODE", `,"order":{"currency":"EUR"},"customer":{"source_id":"ann"}`, wire.KeyMissingAmount,

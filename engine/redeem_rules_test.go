@@ -145,7 +145,7 @@ func TestRulesAreKept(t *testing.T) {
 	if again.ID != first.ID || !again.Replayed {
 		t.Errorf("%+v, then %+v", first, again)
 	}
-	if e := w.shop().Refused("SHOES", order50, wire.KeyOrderRulesViolated); e.Details != "order.amount is 5000; wanted: at least 9000" {
+	if e := w.shop().Refused("SHOES", order50, wire.KeyOrderRulesViolated); e.Details != "order.amount is 5000; expected: at least 9000" {
 		t.Error(e)
 	}
 	w.wants(w.offers.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)

@@ -104,6 +104,6 @@ func TestRestoreSpoolRefuses(t *testing.T) {
 	f("not the one", func(f *SpoolFile) { f.Digest[3]++ })
 	f("not exist", func(f *SpoolFile) { f.Name = RejectsName(7) })
 	for _, name := range []string{"", "../" + files[0].Name, "rejects-07", "rejects-x", files[0].Name + ".part", "/etc/passwd"} {
-		f("no name", func(f *SpoolFile) { f.Name = name })
+		f("invalid spool file name", func(f *SpoolFile) { f.Name = name })
 	}
 }

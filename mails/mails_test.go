@@ -254,7 +254,7 @@ func TestCheckOfATextOfAShop(t *testing.T) {
 	}
 	f("Your code", "{code} for {shop}", "", "")
 	f("Your code", "Hello", "body", "{code}")
-	f("{code} is yours", "{code}", "subject", "phones")
+	f("{code} is yours", "{code}", "subject", "lock screens")
 	f("Your code", "{code} {name}", "body", "{shop}, {code}, {minutes}")
 	f("a\nBcc: b", "{code}", "subject", "one line")
 	f("", "{code}", "subject", "one line")

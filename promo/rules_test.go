@@ -202,7 +202,7 @@ func TestRulesNameWhatFails(t *testing.T) {
 		}
 	}
 	f("1 and 2 and 3", "two")
-	f("1 AND (3 OR 2)", "order.amount is 5000; wanted: at least 9998")
+	f("1 AND (3 OR 2)", "order.amount is 5000; expected: at least 9998")
 	f("not 1 or 2 and 3", "one")
 	f("not (1 or 2) and 3", "one")
 	f("1 or 2 and 3", "")
@@ -211,7 +211,7 @@ func TestRulesNameWhatFails(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, got := r.Check(readCart(t, "{"+shoes)); got != "order.amount is 5000; wanted: not less than 9998" {
+	if _, got := r.Check(readCart(t, "{"+shoes)); got != "order.amount is 5000; expected: not less than 9998" {
 		t.Error(got)
 	}
 }

@@ -27,9 +27,9 @@ func newMetrics(r *Recorder) *metrics {
 	}
 	m := &metrics{
 		notedTotal: prometheus.NewCounterVec(prometheus.CounterOpts(
-			opts("noted_total", "Refusals (declined codes) by operation; delayed by up to one flush.")), []string{"operation"}),
-		folded: counter("folded_total", "Refusals attributed to campaign 0 because too many campaigns declined codes at once."),
-		lost:   counter("lost_total", "Refusals dropped at the limit of distinct counters and not counted elsewhere."),
+			opts("noted_total", "Declined codes noted, by operation; delayed by up to one flush.")), []string{"operation"}),
+		folded: counter("folded_total", "Declines folded into campaign 0 because too many campaigns declined codes at once."),
+		lost:   counter("lost_total", "Declines lost at the limit of distinct counters and not counted elsewhere."),
 		flushSeconds: prometheus.NewHistogram(prometheus.HistogramOpts{Namespace: "scrip", Subsystem: "refusals",
 			Name: "flush_seconds", Help: "Seconds that one flush of the counters took.",
 			// From a small fsync on a fast disk to the stall after which the log itself

@@ -56,7 +56,7 @@ func TestHeadersAsPeopleWriteThem(t *testing.T) {
 	is(VoucherGift, "Code,Balance (all)\nA,50\n", "refused: …")
 	is("", "Code,Amount,Balance\nA,50.00,12.50\nB,50.00,0.00\n", "A=1250 B=0")
 	is(VoucherGift, "Code,Amount\nA,50.00\nB,12.50\n", "A=5000 B=1250")
-	is(VoucherGift, "Code,Value,Amount\nA,50.01,12.50\n", "refused: Amount says…")
+	is(VoucherGift, "Code,Value,Amount\nA,50.01,12.50\n", "refused: Amount is…")
 	is("", "Code,Coupon,Balance\nA,x,12.50\n", "A=1250")
 	is("", "Code,Balance,Blocked\nA,12.50,yes\nB,12.50,no\nC,12.50,\n", "A=1250 off B=1250 C=1250")
 	is("", "Code,Discount,Uses,Max uses\nA,10%,3,100\n", "A-1000%")
@@ -65,7 +65,7 @@ func TestHeadersAsPeopleWriteThem(t *testing.T) {
 	const dated = " is a date, probably converted by a spreadsheet from a value like 12.50: enter the original number)"
 	is(VoucherGift, "Code,Balance\nA,Dez 50\nB,12. Mai\nC,7.50\n", `(Balance is "Dez 50", which`+dated+` (Balance is "12. Mai", which`+dated+" C=750")
 	is(VoucherGift, "Code,Balance,Currency\nA,5.125,KWD\n", "A=5125KWD")
-	is(VoucherDiscount, "Code,Amount\nA,100\n", "refused: Amount says…")
+	is(VoucherDiscount, "Code,Amount\nA,100\n", "refused: Amount is…")
 	is("", "Gift card,Serial no,Balance\nSmall,A-1,12.50\n", "line 1: the header row has no column named code; it has Gift card, Serial no, Balance. Rename the column that contains the codes")
 	is("", "Code,Value,Balance\nA,10%,5.50\n", "(has both a percentage discount and a card balance: set voucher_type)")
 	is("", "Kod,Rabat\nA,10%\n", "A-1000%")

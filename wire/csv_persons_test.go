@@ -29,9 +29,9 @@ func TestPersonsBesideCodes(t *testing.T) {
 		f("Code,Discount,"+name+"\nA-1,10%,ann@shop.example\nA-2,10%,\n", euros(), name+` is "ann@shop.example", which may be the code's owner or a past user: `+
 			"rename the column to holder_email for an owner, redeemed_by for a past user, or metadata."+name+" for a note (1 row in line 2). To import the codes without it, use --drop "+ShellWord(name))
 	}
-	f("Code,Discount,Customer phone\nA-1,10%,+49 151 1234567\n", euros(), "call the column holder_phone for the first")
+	f("Code,Discount,Customer phone\nA-1,10%,+49 151 1234567\n", euros(), "rename the column to holder_phone for an owner")
 	f("Code,Discount,E-Mail,Phone,To\nA-1,10%,ann@shop.example,+49 151 1234567,Ann\n", euros(), `A-1{   }{"To":"Ann"}`)
-	f("Code,Discount,Customer number\nA-1,10%,4711\n", euros(), "call the column holder_source_id for the first")
+	f("Code,Discount,Customer number\nA-1,10%,4711\n", euros(), "rename the column to holder_source_id for an owner")
 	f("Code,Discount,Holder email\nA-1,10%,ann@shop.example\n", euros(), "A-1{  ann@shop.example }")
 	f("Code,Discount,Holder email\nA-1,10%,Ann\n", euros(), "is not an email address: put names in holder_source_id")
 	f("Code,Discount,Holder email,Customer name\nA-1,10%,ann@shop.example,Ann\n", euros(), `A-1{  ann@shop.example }`)

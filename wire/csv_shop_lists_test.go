@@ -103,7 +103,7 @@ func TestKindsOfDiscountsInWords(t *testing.T) {
 func TestDiscountsWithAMinus(t *testing.T) {
 	shopList(t, "Code,Discount\nA,-10%\nB,−5 €\nC,€12.50 EUR\nD,EUR 3\n", "A-10% B-500 C-1250 D-300")
 	shopList(t, "Code,Discount type,Value\nA,percent,-10\nB,amount,-5.50\n", "A-10% B-550")
-	shopList(t, "Card,Balance\nA,$25.00 USD\nB,-5.00\nC,$25.00 EUR\n", `A=2500USD (Balance is "-5.00", which must not be negative) (Balance is "$25.00 EUR", which has words…`)
+	shopList(t, "Card,Balance\nA,$25.00 USD\nB,-5.00\nC,$25.00 EUR\n", `A=2500USD (Balance is "-5.00", which must not be negative) (Balance is "$25.00 EUR", which has an unrecognized currency…`)
 }
 
 // Without this the list of a small shop is refused, whose columns say Left and Used.
@@ -199,7 +199,7 @@ func TestUnitsAndLimitsInWords(t *testing.T) {
 	shopList(t, "Card,Balance,Art\nA,12.50,Plastik\n", `A=1250{"Art":"Plastik"}`)
 	shopList(t, "Code,Discount,Usage limit\nA,10%,one time\nB,10%,Single use\nC,10%,5x\nD,10%,1 per customer\nE,10%,100 uses\n", "A-10% 0/1 B-10% 0/1 C-10% 0/5 D-10% 0/∞ each1 E-10% 0/100")
 	shopList(t, "Code,Discount,Usage limit\nA,10%,1 each\nB,10%,1x per klant\nC,10%,eenmalig\nD,10%,onbeperkt\n", "A-10% 0/∞ each1 B-10% 0/∞ each1 C-10% 0/1 D-10% 0/∞")
-	shopList(t, "Code,Discount,Usage limit\nA,10%,several\n", `(Usage limit is "several", which is no number…`)
+	shopList(t, "Code,Discount,Usage limit\nA,10%,several\n", `(Usage limit is "several", which is not a usage limit…`)
 	for _, name := range []string{"Max. Redemptions per Coupon", "Maximum number of uses", "Number of times this code can be used in total, max"} {
 		shopList(t, "Code,Discount,\""+name+"\"\nA,10%,100\n", "A-10% 0/100")
 	}
@@ -207,7 +207,7 @@ func TestUnitsAndLimitsInWords(t *testing.T) {
 		shopList(t, "Code,Discount,"+name+"\nA,10%,1\n", "A-10% each1")
 	}
 	shopList(t, "Code,Discount,Limit,Number of times used\nA,10%,100,4\n", "A-10% 4/100")
-	shopList(t, "Code,Discount,Number of uses\nA,10%,100\n", "refused: Number of uses says…")
+	shopList(t, "Code,Discount,Number of uses\nA,10%,100\n", "refused: Number of uses is…")
 	shopList(t, "Codice buono,Importo,Residuo\nA,50.00,12.50\n", "A=1250/5000")
 	shopList(t, "Code,Store credit,Customer email\nA,€25.00,ann@shop.example\n", "A=2500")
 }

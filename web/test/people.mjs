@@ -25,7 +25,7 @@ await test(async () => {
   const words = olga.getByRole('dialog')
   await words.getByLabel('Body').fill('Welcome to {Store}: {link}')
   await words.getByRole('button', { name: 'Save' }).click()
-  await words.getByText('Not saved: the body has {store}, which this mail has not').waitFor()
+  await words.getByText('Not saved: the body contains the unknown placeholder {store}').waitFor()
   provoked(400)
   await words.getByLabel('Body').fill('Welcome: { Link }')
   await words.getByRole('button', { name: 'Save' }).click()

@@ -90,7 +90,7 @@ await test(async () => {
   await correct('FIVER', 'Days of the week', 'weekends')
   await olga.getByText(/^Only: Sunday, Saturday/).waitFor()
   await olga.getByRole('button', { name: 'Create 3 codes' }).click()
-  await olga.getByRole('cell', { name: /Value is "free coffee", which is no number/ }).waitFor()
+  await olga.getByRole('cell', { name: /Value is "free coffee", which is not a number/ }).waitFor()
   await olga.getByText('Partially completed').waitFor()
   const left = async (code) => (await asks(olga, 'GET', `/v1/vouchers/${code}`)).gift.balance
   expect('a card has something else than its list says', (await left('HAND-1')) === 2500 && (await left('HAND-2')) === 900)

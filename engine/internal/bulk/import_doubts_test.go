@@ -96,7 +96,7 @@ func TestNewRowsThatRestOnAnEarlierAnswerAreShown(t *testing.T) {
 	// Beside cards nobody is asked about addresses. None may be 0, so no answer fills that card.
 	const mixed = "Code,Value,Balance,Max uses,CustEmail\nHERS-1,5%,,1,meg@shop.example\nNONE-1,$25.00,none,,\nFULL-1,$25.00,,,\nCARD-1,$9.00,$9.00,,\n"
 	w.hasAll(w.dry("", mixed, w.answerAll(mixed, map[string]string{wire.QuestionBalance: wire.MeansFull, wire.QuestionGives: wire.MeansCard})).Review,
-		"HERS-1", "CustEmail names somebody", "NONE-1", `Balance is \"none\"`, "!FULL-1")
+		"HERS-1", "CustEmail names a customer", "NONE-1", `Balance is \"none\"`, "!FULL-1")
 }
 
 // Without this a used code that is once for each customer is refused for not naming them, or an answer that calls codes cards is lost.

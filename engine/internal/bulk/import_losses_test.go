@@ -165,8 +165,8 @@ func TestACardWithALimitOfUsesIsPointedOut(t *testing.T) {
 	}
 	f("1", "", "any balance left after one purchase cannot be spent", "cards with a usage limit: 1")
 	f("3", "", "after 3 purchases")
-	f("", "", "!limit of uses")
-	f("1", "WERT50:redemption_quantity=unlimited", "!limit of uses", `"codes_count":1`)
+	f("", "", "!a usage limit")
+	f("1", "WERT50:redemption_quantity=unlimited", "!a usage limit", `"codes_count":1`)
 }
 
 // Without this 3/100 is asked about as a state or a product, and as a note it makes a used code new again.

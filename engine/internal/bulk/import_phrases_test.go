@@ -45,7 +45,7 @@ func TestCellsMayBePhrases(t *testing.T) {
 	w.hasAll(w.dryWith("Code,Value,Expires\nP-1,5%,12 months\n", "P-1:start_date=2098-03-15").Review, `"last_day":"2099-03-15"`)
 
 	const cards = "Card number,Balance,Sold on,Good for\nP-1,12.50,13/02/2098,12 months\nP-2,20.00,01/03/2098,6 months\n"
-	w.hasAll(w.dry("", cards, "").Questions, `"column":"Good for","text":"Good for: a day`)
+	w.hasAll(w.dry("", cards, "").Questions, `"column":"Good for","text":"Good for: a date`)
 	w.hasAll(w.dry("", cards, w.answerAll(cards, map[string]string{"Good for": "expiration_date"})).Review, `"last_day":"2099-02-13"`, `"last_day":"2098-09-01"`)
 }
 

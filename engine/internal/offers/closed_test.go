@@ -60,7 +60,7 @@ func TestAnswersSayWhatStandsAgainstACode(t *testing.T) {
 	says("switched on after its end", on.Notices, "The code expired at")
 	says("a later end", update("OLD", `{"expiration_date":null}`))
 	w.Redeem("OLD", `,"order":{"amount":1000}`)
-	const taken = "The code was redeemed once and may be once"
+	const taken = "The code was redeemed once and can be redeemed only once"
 	says("a later end of a code that is used up", update("OLD", `{"expiration_date":"2098-01-01T00:00:00Z"}`), taken)
 	on, err = w.Offers.SetVoucherEnabled(t.Context(), w.Call, "OLD", true)
 	w.OK(err)

@@ -41,7 +41,7 @@ func newMetrics(reg prometheus.Registerer) *metrics {
 			Name: "scrip_engine_returns_total", Help: "Returns that succeeded, including replays."}),
 	}
 	m.RulesUnanswered = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_rules_unanswered_total",
-		Help: "Validation rules that declined a code because they could not be evaluated: order data is missing, or a newer version wrote the rule."})
+		Help: "Validation rules that could not be evaluated (unanswered) and so declined a code: order data is missing, or a newer version wrote the rule."})
 	m.SoldBeyondLimit = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_sold_beyond_limit_total",
 		Help: "Uses of a code or gift card that a shop reported but that could not be redeemed in full. Retries are not counted."})
 	m.succeeded, m.replayed = outcomes.WithLabelValues("succeeded"), outcomes.WithLabelValues("replayed")

@@ -81,11 +81,11 @@ func newGuesses(reg prometheus.Registerer, log *slog.Logger, now func() int64) *
 	}
 	g := &guesses{log: log, now: now, guessers: map[core.GuesserKey]*guesser{}, keys: map[uint32]*keyGuesses{},
 		wrong:   counter("wrong_guesses_total", "Wrong guesses: codes tried with public keys and declined without a reason."),
-		refused: counter("guessers_refused_total", "Requests with public keys blocked by brute-force protection."),
+		refused: counter("guessers_refused_total", "Requests with public keys refused by brute-force protection."),
 		alarms:  counter("guess_alarms_total", "Alarms raised for a high rate of wrong guesses through one public key."),
 	}
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "scrip_engine_guessers_stopped",
-		Help: "Networks and customers currently blocked by brute-force protection."}, g.stoppedNow))
+		Help: "Networks and customers currently stopped by brute-force protection."}, g.stoppedNow))
 	return g
 }
 

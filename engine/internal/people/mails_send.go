@@ -245,7 +245,7 @@ func newMailsTotal(reg prometheus.Registerer) *prometheus.CounterVec {
 		reg = prometheus.NewRegistry()
 	}
 	total := prometheus.NewCounterVec(prometheus.CounterOpts{Name: "scrip_engine_mails_total",
-		Help: "Mails by outcome: sent, failed (and retried), or given_up."}, []string{"outcome"})
+		Help: "Emails by outcome: sent, failed (and retried), or given_up."}, []string{"outcome"})
 	for _, outcome := range []string{"sent", "failed", "given_up"} {
 		total.WithLabelValues(outcome)
 	}

@@ -82,7 +82,7 @@ func TestMailsAreSentOnceAndForgotten(t *testing.T) {
 	w.waits("the mail is sent and forgotten", func() bool { sent, _ := p.all(); return len(sent) == 1 && w.queued() == 0 })
 	sent, _ := p.all()
 	m := sent[0]
-	if m.To != "ann@example.com" || m.Subject != "Ihr Code für Käse & Söhne" || !strings.Contains(m.Text, "\n\n123456\n\n") || !strings.Contains(m.Text, "innerhalb von 10 Minuten") {
+	if m.To != "ann@example.com" || m.Subject != "Ihr Code für Käse & Söhne" || !strings.Contains(m.Text, "\n\n123456\n\n") || !strings.Contains(m.Text, "10 Minuten gültig") {
 		t.Errorf("%+v", m)
 	}
 	if w.Core.Catalog.View().JournalLast() != journal {
@@ -196,7 +196,7 @@ func TestLinksGoByMail(t *testing.T) {
 			}
 		}
 	}
-	last(1, "mia@shop.example", "Hello Mia,", "Olga invites you", "\nhttps://shop.example/codes/console/welcome#"+link.Token+"\n")
+	last(1, "mia@shop.example", "Hello Mia,", "Olga has invited you", "\nhttps://shop.example/codes/console/welcome#"+link.Token+"\n")
 	if !link.Mailed {
 		t.Error("nobody knows that the link was mailed")
 	}
@@ -206,7 +206,7 @@ func TestLinksGoByMail(t *testing.T) {
 	w.OK(forgotten("nobody@shop.example"))
 	w.OK(forgotten("mia@shop.example")) // who has no password yet has her invitation
 	w.OK(forgotten(" Olga@shop.example"))
-	last(2, "olga@shop.example", "innerhalb von 60 Minuten")
+	last(2, "olga@shop.example", "60 Minuten gültig")
 	sent, _ := p.all()
 	_, token, _ := strings.Cut(strings.Fields(sent[1].Text[strings.Index(sent[1].Text, "https:"):])[0], "#")
 	_, err = w.people.UseStaffLink(w.ctx, core.Call{}, w.from, &wire.StaffLinkUse{Token: token, Password: "another good one"})
