@@ -150,6 +150,9 @@ func (e *Offers) prepareRollback(ctx context.Context, c *core.Call, g *core.Shar
 	if rec.PaysWithPoints() && rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift {
 		return nil, errPaidWithPoints(c)
 	}
+	if rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift && e.isIndivisibleReward(c, rec) {
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "must cover all points of a reward: omit it to roll back the whole purchase")
+	}
 	q.Details = slices.Clone(q.Details) // the next attempt starts from the original
 	if HasText(req.Metadata) {
 		q.Details = e.EncryptTexts(shard.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
@@ -158,6 +161,13 @@ func (e *Offers) prepareRollback(ctx context.Context, c *core.Call, g *core.Shar
 		q.Details = shard.AppendFormer(q.Details, ids[0])
 	}
 	return rec, nil
+}
+
+// isIndivisibleReward reports whether a redemption bought a code that a partial refund would leave
+// valid. Projects before evaluation 3 accept such refunds.
+func (e *Offers) isIndivisibleReward(c *core.Call, red *shard.Record) bool {
+	v := e.core.Catalog.View()
+	return shard.HasField(red.Details, shard.TagReward) && e.RewardCampaign(v, red) != "" && EvaluationOf(ProjectOf(c, v)) >= wire.Evaluation3
 }
 
 // fillRollback reads what the request says of a rollback.

@@ -39,6 +39,7 @@ export const counter: Record<string, string> = {
   'Another user redeemed it: ask support to roll it back': 'Das hat jemand anderes eingelöst: Der Kundendienst nimmt es zurück',
   'The project\'s rollback window (rollback_window_seconds) has passed': 'Die Frist des Projekts zum Zurücknehmen ist vorbei',
   'The journal was archived during the request; try again': 'Das Journal wurde während der Anfrage archiviert; versuchen Sie es erneut',
+  'must cover all points of a reward: omit it to roll back the whole purchase': 'muss alle Punkte einer Prämie umfassen: Lassen Sie die Angabe weg, um den ganzen Kauf zurückzunehmen',
   'is only allowed for a single voucher: partially roll back one of the order\'s redemptions': 'gilt für einen Code: Geben Sie einen Teil von einer der Einlösungen dieser Bestellung zurück',
   'is only allowed for a single voucher\'s redemption: use its ID instead of the parent\'s': 'gilt für die Einlösung eines Codes: Wählen Sie diese statt aller',
   'cannot be returned from an order with more than {} redemptions; roll them back instead': 'gehören zu einer Bestellung mit mehr als {1} Einlösungen, die sich nur ganz zurücknehmen lässt',
