@@ -10430,7 +10430,7 @@ components:
         warning: {type: string, description: 'A warning that the codes are too short for their number, and so easier to guess. *Scrip extension.*'}
         metadata_columns: {type: array, items: {type: string}, description: 'The CSV columns that are stored as metadata. *Scrip extension.*'}
         questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Unanswered questions about the file. *Scrip extension.*'}
-        notes: {type: array, items: {type: string}, description: 'Notes on how ambiguous parts of the file were interpreted. *Scrip extension.*'}
+        notes: {type: array, items: {type: string}, description: 'Notes on how ambiguous parts of the file were interpreted, and warnings about the request. *Scrip extension.*'}
         campaigns: {type: array, items: {$ref: '#/components/schemas/CampaignMade'}, description: 'The campaigns that the import created. *Scrip extension.*'}
     CampaignMade:
       description: A newly created campaign.
@@ -12326,6 +12326,7 @@ components:
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         metadata: {type: object}
         automation_id: {type: string, description: 'Same as `id`.'}
+        notices: {type: array, items: {type: string}, description: 'Warnings about the request, such as a limiting field that was ignored. *Scrip extension.*'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: earning_rule}

@@ -41,6 +41,8 @@ type source struct {
 	unclear error
 	// droppedPIN is set once dropLegacyPIN has changed a row.
 	droppedPIN bool
+	// ignoredLimit is an unsupported limiting field of some JSON row, if any has one.
+	ignoredLimit string
 
 	// talk is what is asked about a table that is studied, doubts what its last reading has left open, and watched its rows.
 	talk    *questions.Talk
@@ -222,6 +224,9 @@ func (s *source) eachJSON(yield func(record) error) error {
 		if bad == nil {
 			rec.item = keep(item)
 			s.dropLegacyPIN(rec.item)
+			if item.IgnoredLimit != "" {
+				s.ignoredLimit = item.IgnoredLimit
+			}
 			if s.how != nil && s.how.Drops("campaign") {
 				rec.item.Campaign, rec.item.CampaignID = "", ""
 			}

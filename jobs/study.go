@@ -114,6 +114,9 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	p.Rows, p.Named, p.There = t.report.Rows, len(t.campaigns.all) > 0, t.there
 	p.Corrected, p.File = t.corrected, &wire.ImportedFile{Code: t.firstCode, Differing: t.report.Differing, Losses: lossesForJob(t.report.Losses)}
 	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers, Collections: s.collections, Segments: s.segments, unread: s.lost}
+	if s.ignoredLimit != "" {
+		out.Report.Notes = append(out.Report.Notes, fmt.Sprintf(ignoredLimitNote, s.ignoredLimit))
+	}
 	if s.droppedPIN {
 		out.Report.Notes = append(out.Report.Notes, pinIgnoredNote)
 	}
@@ -344,3 +347,5 @@ func (s *source) eachRow(codes *wire.VoucherCSV, yield func(record) error) error
 		}
 	}
 }
+
+const ignoredLimitNote = "The field %s is not supported. Projects with evaluation 3 reject its rows; older projects ignore the field."

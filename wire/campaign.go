@@ -222,6 +222,8 @@ type GenerateRequest struct {
 	HolderOnly     Opt[bool]       `json:"holder_only,omitzero"`
 	// DrawPIN is ours: each code gets a PIN. Those of a job are in GET /v1/async-actions/{id}/pins.csv.
 	DrawPIN bool `json:"draw_pin,omitempty"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // CampaignSummary is the answer of GET /v1/campaigns/{id}/summary, from

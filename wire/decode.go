@@ -78,12 +78,13 @@ func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, 
 			return walk.finish(syntaxErr())
 		}
 		var item T
-		g.r.body = span
+		g.r.body, g.r.ignoredLimit = span, ""
 		g.r.d.ResetBytes(span)
 		bad := g.value(reflect.ValueOf(&item).Elem(), rules{most: listMax})
 		if bad != nil {
 			bad = under(indexed(list.index), bad)
 		}
+		g.reportIgnoredLimit(reflect.ValueOf(&item).Elem())
 		if !yield(list.index, span, &item, bad) {
 			return nil
 		}

@@ -36,6 +36,8 @@ type EarningRule struct {
 	CreatedAt    Time   `json:"created_at"`
 	UpdatedAt    Time   `json:"updated_at,omitzero"`
 	Object       string `json:"object"` // earning_rule
+	// Notices warn about the request that produced this response. They are not stored.
+	Notices []string `json:"notices,omitempty"`
 }
 
 // EarningSource says to which program a rule belongs, and what customers read of it.
@@ -110,6 +112,8 @@ type EarningRuleCreate struct {
 	ExpirationRules  *PointsExpiration   `json:"expiration_rules,omitempty"`
 	Schedule
 	Metadata Raw `json:"metadata,omitempty"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // EarningSourceAsked is EarningSource in a request.
@@ -130,6 +134,8 @@ type EarningRuleUpdate struct {
 	ExpirationRules  Opt[PointsExpiration] `json:"expiration_rules,omitzero" null:"keep"`
 	ScheduleUpdate
 	Metadata Opt[Raw] `json:"metadata,omitzero" null:"keep"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // PendingPeriod says for how many days points are pending.

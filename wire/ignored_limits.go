@@ -3,6 +3,7 @@ package wire
 import (
 	"reflect"
 	"slices"
+	"strings"
 )
 
 // Some unknown fields would limit an offer or a refund, but v1.2.0 accepted and ignored them.
@@ -25,7 +26,8 @@ func isIgnoredLimit(typeName, name string, value []byte) bool {
 	}
 	switch typeName {
 	case "VoucherCreate", "VoucherUpdate", "CampaignCreate", "CampaignUpdate", "CampaignVoucher",
-		"PromotionTierCreate", "PromotionTierUpdate", "PromotionAction":
+		"PromotionTierCreate", "PromotionTierUpdate", "PromotionAction", "GenerateRequest",
+		"EarningRuleCreate", "EarningRuleUpdate":
 		return mentions(offerLimitWords) && string(value) != `"forever"` || name == "customers" || name == "validation_rule_id"
 	case "CampaignLimit": // clients may send a LimitUsage back
 		return !slices.Contains([]string{"used", "locked", "used_up", "all_reserved", "until"}, name)
@@ -52,7 +54,15 @@ func (g *generic) within(element func() string, v reflect.Value, how rules) *Fie
 }
 
 // reportIgnoredLimit stores the recorded path in the request, if it has a field for it.
+// In a list, the element that the path names receives it.
 func (g *generic) reportIgnoredLimit(request reflect.Value) {
+	if g.r.ignoredLimit != "" && request.Kind() == reflect.Slice {
+		for i := range request.Len() {
+			if strings.HasPrefix(g.r.ignoredLimit, indexed(i)) {
+				g.reportIgnoredLimit(request.Index(i))
+			}
+		}
+	}
 	if g.r.ignoredLimit == "" || request.Kind() != reflect.Struct {
 		return
 	}

@@ -153,6 +153,9 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	if err := j.e.thereAsWritten(&c, p, row); err != nil {
 		return shard.Spec{}, err
 	}
+	if err := j.e.offers.ReviewImportRow(&c, row); err != nil {
+		return shard.Spec{}, err
+	}
 	spec, err := j.e.offers.CompileSpec(&c, p, campaign, row)
 	if err != nil {
 		return spec, err
@@ -234,8 +237,10 @@ func (e *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	}{found.ID, count, req}
 	put := &catalog.PutJob{Project: found.Project, Campaign: found.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncGenerate}}
 	job, refusal := e.Generation(&c, offers.ProjectOf(&c, e.core.Catalog.View()), found, count, req)
+	var notices []string
 	if refusal == nil {
 		put.NewJob = *job
+		notices, refusal = e.offers.ReviewGeneration(&c, found, req)
 	}
 	reply, err := e.putJob(ctx, &c, refusal, said, found, put)
 	if err != nil {
@@ -243,6 +248,9 @@ func (e *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	}
 	e.Jobs.wake()
 	out := &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed}
+	if len(notices) > 0 {
+		out.Notes = &notices
+	}
 	if pattern, err := e.offers.Pattern(&c, offers.ProjectOf(&c, e.core.Catalog.View()), found, req.CodeConfig); err == nil {
 		out.Warning = offers.GuessWarning(pattern, max(e.offers.CodesOf(found), count))
 	}

@@ -30,6 +30,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body must list at least one earning rule")
 	}
 	bodies := make([]json.RawMessage, len(req))
+	notices := make([][]string, len(req))
 	for i := range req {
 		q := &req[i]
 		start, end := q.StartDate, q.ExpirationDate
@@ -57,6 +58,9 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 		if bodies[i], err = e.earningBody(&c, "["+strconv.Itoa(i)+"].", content); err != nil {
 			return nil, err
 		}
+		if notices[i], err = e.offers.ReviewEarningRule(&c, "["+strconv.Itoa(i)+"].", found, q); err != nil {
+			return nil, err
+		}
 	}
 	tooMany := e.countEarningRules(found.Ordinal)+len(req) > earningRulesMax
 	if err := e.followOrders(ctx, &c); err != nil {
@@ -81,6 +85,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 			return nil, err
 		}
 		out = append(out, *e.offers.RenderEarningRule(e.core.Catalog.View(), d))
+		out[i].Notices = notices[i]
 	}
 	return out, nil
 }
@@ -245,14 +250,20 @@ func (e *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, i
 	if err != nil {
 		return nil, err
 	}
-	if old, err := e.EarningRule(ctx, c, program, id); err != nil { // what is wrong with the parts together
+	old, err := e.EarningRule(ctx, c, program, id)
+	if err != nil {
 		return nil, err
-	} else if _, err := offers.CompileSchedule(&c, offers.PatchedSchedule(old.Schedule, &req.ScheduleUpdate)); err != nil {
+	}
+	if _, err := offers.CompileSchedule(&c, offers.PatchedSchedule(old.Schedule, &req.ScheduleUpdate)); err != nil {
+		return nil, err
+	}
+	notices, err := e.offers.ReviewEarningRuleUpdate(&c, found, old, req)
+	if err != nil {
 		return nil, err
 	}
 	start, end := req.StartDate.Value, req.ExpirationDate.Value
 	e.offers.SettleDaysOf(offers.ProjectOf(&c, e.core.Catalog.View()), found, &start, &end)
-	return e.editEarningRule(ctx, &c, program, id, req, func(r *offers.EarningContent) {
+	out, err := e.editEarningRule(ctx, &c, program, id, req, func(r *offers.EarningContent) {
 		if offers.SaysSchedule(&req.ScheduleUpdate) {
 			r.Schedule, _ = offers.CompileSchedule(&c, offers.PatchedSchedule(offers.ScheduleShown(r.Schedule), &req.ScheduleUpdate)) // checked above
 		}
@@ -279,6 +290,10 @@ func (e *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, i
 		}
 		r.Metadata = offers.EditedMetadata(r.Metadata, &req.Metadata)
 	})
+	if err == nil {
+		out.Notices = notices
+	}
+	return out, err
 }
 
 // SetEarningRuleEnabled switches a rule on or off.

@@ -170,6 +170,37 @@ func (e *Offers) reviewTierUpdate(c *core.Call, id string, now *tierBody, req *w
 	return v
 }
 
+// ReviewGeneration reviews the terms that generated codes share.
+func (e *Offers) ReviewGeneration(c *core.Call, campaign *catalog.Campaign, req *wire.GenerateRequest) (notices []string, err error) {
+	v := e.reviewVoucher(c, campaign.ID, &wire.VoucherCreate{StartDate: req.StartDate, ExpirationDate: req.ExpirationDate, IgnoredLimit: req.IgnoredLimit})
+	return v.notices, v.err
+}
+
+// ReviewImportRow checks a row for an ignored limit. Its dates are not checked: an import also
+// carries the history of codes that can no longer apply.
+func (e *Offers) ReviewImportRow(c *core.Call, row *wire.VoucherImport) error {
+	if row.IgnoredLimit == "" {
+		return nil
+	}
+	return e.newReview(c, row.IgnoredLimit).err
+}
+
+// ReviewEarningRule reviews a new rule at path. It disregards the program's dates, so that a
+// program that was ended early can be copied or imported with all its rules.
+func (e *Offers) ReviewEarningRule(c *core.Call, path string, program *catalog.Campaign, req *wire.EarningRuleCreate) (notices []string, err error) {
+	v := e.newReview(c, req.IgnoredLimit)
+	v.validity(path, &catalog.Campaign{TimeZone: program.TimeZone}, req.StartDate, req.ExpirationDate, &req.Schedule)
+	return v.notices, v.err
+}
+
+// ReviewEarningRuleUpdate is ReviewEarningRule for an update of the rule now.
+func (e *Offers) ReviewEarningRuleUpdate(c *core.Call, program *catalog.Campaign, now *wire.EarningRule, req *wire.EarningRuleUpdate) (notices []string, err error) {
+	v := e.newReview(c, req.IgnoredLimit)
+	v.rescheduled(&catalog.Campaign{TimeZone: program.TimeZone},
+		patchedTime(now.StartDate, req.StartDate), patchedTime(now.ExpirationDate, req.ExpirationDate), now.Schedule, &req.ScheduleUpdate)
+	return v.notices, v.err
+}
+
 // reviewRules checks the conditions of a validation rule. EncodeRule reports malformed ones.
 func (e *Offers) reviewRules(c *core.Call, text wire.Raw) *review {
 	v := e.newReview(c, "")

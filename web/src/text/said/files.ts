@@ -72,6 +72,7 @@ export const files: Record<string, string> = {
   '{}: the file has no discount values. Choose a campaign with the same discount using --campaign': '{1}: Die Datei enthält keine Rabattwerte. Wählen Sie eine Kampagne mit demselben Rabatt',
   'the rows reference more than {} campaigns. To import standalone codes, use --drop campaign': 'Die Zeilen nennen mehr als {1} Kampagnen',
   'the rows reference more than {} campaigns': 'Die Zeilen nennen mehr als {1} Kampagnen',
+  'The field {} is not supported. Projects with evaluation 3 reject its rows; older projects ignore the field.': 'Das Feld {1} wird nicht unterstützt. Projekte mit Berechnungsmethode 3 lehnen diese Zeilen ab; ältere Projekte ignorieren das Feld.',
   'The memory is full: {} done, {} remaining. A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget. Then {}':
     'Der Arbeitsspeicher ist voll: {1} erledigt, {2} nicht. Es hilft mehr Speicher: --memory-budget und ein Neustart, in einem Cluster scrip cluster memory-budget. Dann {3}',
   'The memory is full. Deletion resumes when records older than a day are archived; until then the remaining codes are valid unless you disable their campaign. A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget':
