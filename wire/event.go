@@ -85,85 +85,85 @@ type Event struct {
 	Type      string `json:"type"`
 	// Source is API, or the name of the job.
 	Source string `json:"source"`
-	// Test is true if nothing has happened: somebody tries whether events arrive, and data names things that are nowhere.
+	// Test is true for a test event, whose data refers to fictitious objects.
 	Test bool `json:"test,omitempty"`
-	// By is who made the change; absent where that was not kept yet.
+	// By is the author of the change. Omitted for events that predate this field.
 	By   *Actor    `json:"by,omitempty"`
 	Data EventData `json:"data"`
-	// Why is there in the timeline of a code alone.
+	// Why is the reason for the event. Included only in voucher timelines.
 	Why *EventWhy `json:"why,omitempty"`
-	// Cursor resumes GET /v1/events and GET /v1/events/stream right behind this
+	// Cursor resumes GET /v1/events and GET /v1/events/stream immediately after this
 	// event.
 	Cursor    string `json:"cursor"`
 	CreatedAt Time   `json:"created_at"`
 }
 
-// EventWhy says why something happened to a code. People write reasons, so no webhook and no queue gets them.
+// EventWhy is the reason for an event. It contains free text, so webhooks and queues omit it.
 type EventWhy struct {
 	Reason string `json:"reason,omitempty"`
-	// Cause, the order and OtherVoucherID are those of the entry in the ledger.
+	// Cause is copied from the ledger entry, as are the order and the other voucher.
 	Cause          string `json:"cause,omitempty"`
 	OrderID        string `json:"order_id,omitempty"`
 	OrderSourceID  string `json:"order_source_id,omitempty"`
 	OtherVoucherID string `json:"other_voucher_id,omitempty"`
-	// ReturnID names the return that says which goods came back.
+	// ReturnID is the ID of the return that lists the returned items.
 	ReturnID string `json:"return_id,omitempty"`
 }
 
-// Actor is who made a change.
+// Actor is the author of a change.
 type Actor struct {
 	Type string `json:"type"`         // staff, key, customer, program or server
-	ID   string `json:"id,omitempty"` // of a member of the team, or of a key
-	// Name is the e-mail address of a member of the team, or the name of a key, for who may read the audit log.
+	ID   string `json:"id,omitempty"` // the user or API key ID
+	// Name is the user's email address or the API key's name. Requires permission to read the audit log.
 	Name string `json:"name,omitempty"`
-	// DisplayName is what a member of the team is called. Her colleagues read it beside a balance that she has changed by hand.
+	// DisplayName is the user's name, shown to other users next to manual balance adjustments.
 	DisplayName string `json:"display_name,omitempty"`
 }
 
 // Others who may have made a change, beside those of the audit log.
 const (
-	ActorCustomer = "customer" // on her own page
+	ActorCustomer = "customer" // in the customer portal
 	ActorProgram  = "program"  // the Go program that embeds the engine
 )
 
-// EventData is what changed. Customers are named by id only.
+// EventData is the payload of an event. Customers are referenced by ID only.
 type EventData struct {
 	VoucherID     string     `json:"voucher_id,omitempty"`
 	Code          string     `json:"code,omitempty"`
 	CampaignID    string     `json:"campaign_id,omitempty"`
-	TierID        string     `json:"promotion_tier_id,omitempty"` // instead of a voucher
+	TierID        string     `json:"promotion_tier_id,omitempty"` // set instead of voucher_id for a promotion
 	CustomerID    string     `json:"customer_id,omitempty"`
-	SourceID      string     `json:"source_id,omitempty"`  // of a customer who was created or changed, as it is now
-	MergedIDs     []string   `json:"merged_ids,omitempty"` // customers who became this one
+	SourceID      string     `json:"source_id,omitempty"`  // the current source ID of the created or updated customer
+	MergedIDs     []string   `json:"merged_ids,omitempty"` // the customers merged into this one
 	RedemptionID  string     `json:"redemption_id,omitempty"`
 	RollbackID    string     `json:"rollback_id,omitempty"`
 	PublicationID string     `json:"publication_id,omitempty"`
-	Codes         []string   `json:"codes,omitempty"` // of a publication of several
+	Codes         []string   `json:"codes,omitempty"` // the codes of a multi-code publication
 	OrderID       string     `json:"order_id,omitempty"`
 	JobID         string     `json:"async_action_id,omitempty"`
-	Amount        Opt[int64] `json:"amount,omitzero"`  // in the smallest unit of the currency, or in points
-	Balance       Opt[int64] `json:"balance,omitzero"` // of a card, after the change
-	Count         Opt[int64] `json:"count,omitzero"`   // of codes
+	Amount        Opt[int64] `json:"amount,omitzero"`  // the amount, in minor units or points
+	Balance       Opt[int64] `json:"balance,omitzero"` // the card's balance after the change
+	Count         Opt[int64] `json:"count,omitzero"`   // the number of codes
 	Currency      string     `json:"currency,omitempty"`
-	Past          bool       `json:"past,omitempty"`            // of an order from before the shop moved here
+	Past          bool       `json:"past,omitempty"`            // whether the order predates migration
 	Event         string     `json:"event,omitempty"`           // the name of a custom event
-	Metadata      Raw        `json:"metadata,omitempty"`        // of a custom event; of a gift card that is due, its CardWish
-	MessageID     string     `json:"message_id,omitempty"`      // of a message of a queue whose command was refused
-	Command       string     `json:"command,omitempty"`         // what that asked for
-	Error         string     `json:"error,omitempty"`           // and the key of the error; why a gift card has failed
-	CardNumber    Opt[int64] `json:"card_number,omitzero"`      // among the gift cards that the order has sold
-	Channel       string     `json:"channel,omitempty"`         // by which somebody is told
-	PageURL       string     `json:"page_url,omitempty"`        // of a gift card, to print
-	StopURL       string     `json:"stop_url,omitempty"`        // by which the customer ends such messages
-	EndsAt        Time       `json:"ends_at,omitzero"`          // when the code, the balance or the points end
-	Percent       Opt[int64] `json:"percent,omitzero"`          // of a budget that is taken: 50, 80 or 100
-	Limit         Opt[int64] `json:"limit,omitzero"`            // the whole of that budget
-	OrderSourceID string     `json:"order_source_id,omitempty"` // the shop's number of the order
-	RefundAmount  Opt[int64] `json:"refund_amount,omitzero"`    // what the customer gets back in money for goods
-	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`   // after a change of the order, as in its answer
-	SpentAmount   Opt[int64] `json:"spent_amount,omitzero"`     // of a gift card that has ended
-	Measure       string     `json:"measure,omitempty"`         // what it counts: redemptions, discount_amount, gift_amount or order_amount
-	// Debt is the card's debt afterwards. DebtChange is negative for a repayment.
+	Metadata      Raw        `json:"metadata,omitempty"`        // custom event metadata, or a gift card's delivery details
+	MessageID     string     `json:"message_id,omitempty"`      // the ID of the rejected queue message
+	Command       string     `json:"command,omitempty"`         // the command in the rejected message
+	Error         string     `json:"error,omitempty"`           // the error key, or the reason a gift card failed
+	CardNumber    Opt[int64] `json:"card_number,omitzero"`      // the gift card's sequence number within the order
+	Channel       string     `json:"channel,omitempty"`         // the notification channel
+	PageURL       string     `json:"page_url,omitempty"`        // the URL of the printable gift card
+	StopURL       string     `json:"stop_url,omitempty"`        // the customer's unsubscribe URL
+	EndsAt        Time       `json:"ends_at,omitzero"`          // when the code, balance or points expire
+	Percent       Opt[int64] `json:"percent,omitzero"`          // the budget threshold reached: 50, 80 or 100
+	Limit         Opt[int64] `json:"limit,omitzero"`            // the total budget
+	OrderSourceID string     `json:"order_source_id,omitempty"` // the shop's order number
+	RefundAmount  Opt[int64] `json:"refund_amount,omitzero"`    // the amount to refund for returned items
+	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`   // the amount to charge after an order change; negative for a refund
+	SpentAmount   Opt[int64] `json:"spent_amount,omitzero"`     // the amount already spent from a canceled gift card
+	Measure       string     `json:"measure,omitempty"`         // the budget's measure: redemptions, discount_amount, gift_amount or order_amount
+	// Debt is the card's debt after the change.
 	Debt       Opt[int64] `json:"debt,omitzero"`
-	DebtChange Opt[int64] `json:"debt_change,omitzero"`
+	DebtChange Opt[int64] `json:"debt_change,omitzero"` // the change in debt; negative for a repayment
 }

@@ -17,15 +17,15 @@ type way struct {
 	channel object
 }
 
-// ways are in docs/guides/webhooks.md and docs/guides/webhooks.md, too.
+// ways returns the transports that docs/guides/webhooks.md describes.
 func ways() []way {
-	kind := object{"description": "The type of the event.", "enum": wire.EventTypes()}
-	subject := object{"description": "The field subject of the queue.", "default": sinks.DefaultSubject}
+	kind := object{"description": "The event type.", "enum": wire.EventTypes()}
+	subject := object{"description": "The sink's subject setting.", "default": sinks.DefaultSubject}
 	return []way{
 		{"webhooks", nil, object{
 			"address":     nil,
 			"title":       "Webhooks",
-			"description": "POST to the target_url of each webhook. Answer with 2xx within 20 seconds.",
+			"description": "Events are posted to each webhook's target_url. Respond with a 2xx status within 20 seconds.",
 		}},
 		{"nats", object{"host": "queue.internal:4222", "protocol": "nats", "description": "NATS JetStream"}, object{
 			"address":     "{subject}.{type}",
@@ -36,7 +36,7 @@ func ways() []way {
 		{"rabbitmq", object{"host": "queue.internal:5672", "protocol": "amqp", "protocolVersion": "0.9.1", "description": "RabbitMQ"}, object{
 			"address":     "{type}",
 			"title":       "RabbitMQ",
-			"description": "The routing key and the property type have the type of the event, message_id its id. The exchange is the field subject of the queue.",
+			"description": "The routing key and the type property contain the event type, and message_id the event ID. The exchange is the sink's subject.",
 			"parameters":  object{"type": kind},
 			"bindings": object{"amqp": object{"is": "routingKey", "bindingVersion": "0.3.0",
 				"exchange": object{"name": sinks.DefaultSubject, "type": "topic", "durable": true, "autoDelete": false}}},
@@ -44,7 +44,7 @@ func ways() []way {
 		{"kafka", object{"host": "queue.internal:9092", "protocol": "kafka", "description": "Kafka"}, object{
 			"address":     "{subject}",
 			"title":       "Kafka",
-			"description": "The headers type and id have those of the event.",
+			"description": "The type and id headers contain the event type and ID.",
 			"parameters":  object{"subject": subject},
 		}},
 	}
@@ -80,9 +80,9 @@ func asyncAPI() object {
 	return object{
 		"asyncapi": "3.0.0",
 		"info": object{
-			"title":       "Events of Scrip",
+			"title":       "Scrip events",
 			"version":     "1.0.0",
-			"description": "Events that Scrip sends to webhooks and queues. An event can come twice: ignore an id that you have seen. With \"test\": true it is a trial: book nothing.",
+			"description": "Events that Scrip sends to webhooks and queues. Delivery is at least once, so deduplicate by id. Events with \"test\": true are samples; do not act on them.",
 			"license":     object{"name": "Apache-2.0", "url": "https://www.apache.org/licenses/LICENSE-2.0"},
 		},
 		"defaultContentType": "application/json",
@@ -92,7 +92,7 @@ func asyncAPI() object {
 		"components": object{"messages": messages, "messageBindings": object{"event": object{
 			"http": object{"bindingVersion": "0.3.0", "headers": headers()},
 			"kafka": object{"bindingVersion": "0.5.0",
-				"key": object{"type": "string", "description": "The id of the code, or else of the order, customer or campaign: its events keep their order."}},
+				"key": object{"type": "string", "description": "The voucher ID, or else the order, customer or campaign ID. Events with the same key are ordered."}},
 		}}},
 	}
 }
@@ -101,9 +101,9 @@ func asyncAPI() object {
 func headers() object {
 	text := func(said string) object { return object{"type": "string", "description": said} }
 	return object{"type": "object", "properties": object{
-		"Webhook-Id":             text("The id of the event."),
-		"Webhook-Timestamp":      text("When it was sent, in seconds since 1970."),
-		"Webhook-Signature":      text("One signature or more by Standard Webhooks, with blanks between them."),
-		"X-Voucherify-Signature": text("The HMAC-SHA256 over the body alone, in hex."),
+		"Webhook-Id":             text("The event ID."),
+		"Webhook-Timestamp":      text("The delivery time, in Unix seconds."),
+		"Webhook-Signature":      text("One or more space-separated Standard Webhooks signatures."),
+		"X-Voucherify-Signature": text("The hex-encoded HMAC-SHA256 of the body."),
 	}}
 }

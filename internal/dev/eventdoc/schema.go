@@ -78,8 +78,8 @@ func sentence(text string) string {
 
 // eventSchemas has the schema of each type of event below its name, and is true of every event itself.
 func eventSchemas(said comments) (*schema, error) {
-	all := &schema{Schema: draft, Title: "Events of Scrip", Defs: properties{},
-		Description: "An event of any type. Each type has a schema of its own in $defs. Later versions may add fields and types: ignore what you do not know."}
+	all := &schema{Schema: draft, Title: "Scrip events", Defs: properties{},
+		Description: "An event of any type. Each type has its own schema in $defs. Ignore unknown fields and types, which later versions may add."}
 	for _, t := range eventtypes.All() {
 		one, err := said.object(reflect.TypeFor[wire.Event](), nil)
 		if err != nil {
