@@ -17,7 +17,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	goleak.VerifyTestMain(m,
+		// The example starts a fasthttp server, whose clock and worker pool sweeper outlive it.
+		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"),
+		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.(*workerPool).Start.func2"))
+}
 
 // step is what the scripted server does with one request.
 type step func(*http.Request) (*http.Response, error)
