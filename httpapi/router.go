@@ -8,6 +8,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/apidocs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,6 +52,11 @@ func (s *Server) router() fasthttp.RequestHandler {
 			r.GET(p, s.serveOther(other, s.serveSite(&sites[i])))
 			r.HEAD(p, s.serveOther(other, s.serveSite(&sites[i])))
 		}
+	}
+	for path, handle := range apidocs.Handlers() {
+		serve := s.serveOther(other, func(x *exchange) error { return handle(x.http) })
+		r.GET(path, serve)
+		r.HEAD(path, serve)
 	}
 	for _, u := range unsupportedPosts() {
 		r.POST(u.path, s.serveOther(other, u.refuse))

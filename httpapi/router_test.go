@@ -52,7 +52,7 @@ func TestSlashesThatMeanSomething(t *testing.T) {
 	missing := func(method, path string) {
 		t.Helper()
 		e := n.wantError(n.as("user", method, path, ""), 404, wire.KeyNotFound)
-		if !strings.Contains(e.Details, "is empty") || n.engine.took() != "" {
+		if !strings.Contains(e.Details, "empty segment") || n.engine.took() != "" {
 			t.Errorf("%s %s: %s", method, path, e.Details)
 		}
 	}
@@ -97,7 +97,7 @@ func TestPathsThatAreNotServed(t *testing.T) {
 	f("GET", "/client/v1/rewards", 404, wire.KeyNotSupported)
 	f("GET", "/management/v1/projects/x/branding", 404, wire.KeyNotSupported)
 	f("GET", "/V1/vouchers/X", 404, wire.KeyNotFound)
-	f("GET", "/", 404, wire.KeyNotFound)
+	f("GET", "/index.html", 404, wire.KeyNotFound)
 	f("GET", "/metrics", 404, wire.KeyNotFound)
 	f("PATCH", "/v1/vouchers/X", 405, wire.KeyMethodNotAllowed)
 	f("GET", "/v1/validations", 405, wire.KeyMethodNotAllowed)

@@ -16,7 +16,7 @@ changed() { grep -qvE "$not_server" <<<"$changes" || grep -qE "$1" <<<"$changes"
 targets=()
 if changed '^(test|docs|packaging|sinks)/'; then targets+=(test-host); fi
 targets+=(mutants-changed)
-if changed '^(test|web)/'; then targets+=(test-browser); fi
+if changed '^(test|web)/|^docs/(openapi\.yaml|doc\.go)$'; then targets+=(test-browser); fi
 if changed '^connectors/(medusa/|node/|[^/]*$)'; then targets+=(system-deps test-medusa); fi
 if changed '^connectors/'; then targets+=(test-connectors); fi
 if changed '^bench/'; then targets+=(test-measure); fi

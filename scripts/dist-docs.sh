@@ -21,5 +21,5 @@ copy() {
 
 sed "s|@VERSION@|$version|" packaging/README.md.in >"$target/README.md"
 for file in LICENSE SECURITY.md docs/*.*; do
-	copy "$file"
+	[[ $file == *.go ]] || copy "$file"
 done

@@ -16,6 +16,7 @@ import (
 // nobody notices before a customer does. Each file of web/test is a test of its own, so that one which fails is run again
 // and named by itself: all together take longer than a second try may.
 
+func TestSystemConsoleAPIDocs(t *testing.T)   { usePages(t, "apidocs.mjs") }
 func TestSystemConsoleBranches(t *testing.T)  { usePages(t, "branches.mjs") }
 func TestSystemConsoleCart(t *testing.T)      { usePages(t, "cart.mjs") }
 func TestSystemConsoleClosing(t *testing.T)   { usePages(t, "closing.mjs") }

@@ -73,6 +73,7 @@ func (s *server) announce(a *app, demo *demoCode) error {
 		t.field("API", say.URL)
 		t.field("TLS", say.TLSURL)
 		t.field("Docs", say.Docs)
+		t.field("API docs", say.URL+"/docs")
 		t.field("Console", say.Console)
 		t.field("First sign-in", say.Welcome)
 		t.field("Customer portal", say.Customer)
