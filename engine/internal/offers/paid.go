@@ -138,6 +138,9 @@ func (r *Redemption) redeemedBefore(ctx context.Context) (*ShopOrder, error) {
 		if r.validates {
 			return nil, nil
 		}
+		if err := r.checkUnindexedStack(); err != nil {
+			return nil, err
+		}
 		return nil, r.paidUnseen()
 	}
 	return o, OrNil(r.C, err)

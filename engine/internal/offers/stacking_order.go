@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -49,7 +51,10 @@ func (r *Redemption) readOrderStack(ctx context.Context) error {
 			return OrNil(r.C, err)
 		}
 		o, err = r.E.redeemedOnNumber(ctx, r.C, r.project, r.orderNumber())
-		if err != nil && !errors.Is(err, errViewsBehind) { // checkout continues while the views are rebuilt
+		if errors.Is(err, errViewsBehind) {
+			err = r.checkUnindexedStack()
+		}
+		if err != nil {
 			return OrNil(r.C, err)
 		}
 	}
@@ -94,6 +99,21 @@ func (r *Redemption) stackedCodeOf(red *shard.Record) stackedCode {
 func (r *Redemption) isOnOrder(p *part) bool {
 	named := r.paid.stack.named
 	return p.was != nil || slices.Contains(named, p) && (len(named) == len(r.Parts) || p.Look.View.IsGift || r.namesCard())
+}
+
+// checkUnindexedStack is the fallback while the views are behind. A first redemption on an order
+// proceeds. If the journal shows an earlier one, the caller must retry, because the stacking rules
+// cannot be checked.
+func (r *Redemption) checkUnindexedStack() error {
+	if r.validates || r.group == nil || !r.restrictsStacking() {
+		return nil
+	}
+	var last shard.Record
+	number, state := r.orderNumber(), r.group.State
+	if state.Record(state.Paid(r.project.Ordinal, number), &last) && last.Project == r.project.Ordinal && bytes.Equal(last.OrderName(), number) {
+		return ViewError(r.C, views.ErrNotReady)
+	}
+	return nil
 }
 
 // restrictsStacking reports whether the project limits combinations at all. Other projects with

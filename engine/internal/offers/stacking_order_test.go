@@ -6,8 +6,10 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -114,4 +116,26 @@ func TestPropertyStackingRulesApplyToTheOrder(t *testing.T) {
 			check(changed)
 		}
 	}
+}
+
+// stalledJournal never shows a record to the views.
+type stalledJournal struct{ views.Source }
+
+func (stalledJournal) LastSeq() uint64 { return 0 }
+
+func TestStackingRulesAreNotBypassedWhileViewsLag(t *testing.T) {
+	t.Parallel()
+	w := newPricingWorld(t, wire.Evaluation3)
+	w.reusableCode("TEN", `"type":"PERCENT","percent_off":10`, "")
+	w.exclusiveCode("STAFF")
+	stalled, err := views.Open(views.Config{FS: vfs.NewMem(), Dir: "views", Sources: []views.Source{stalledJournal{w.Core.Shards[0].State}}, Logger: w.Core.Log})
+	w.OK(err)
+	current := w.Offers.Views
+	w.Offers.Views = stalled
+	w.wantTotal(7000, "STAFF", cartOf("a", 10000))
+	w.wantTotal(wire.KeyUnavailable, "TEN", cartOf("a", 10000))
+	w.wantTotal(9000, "TEN", cartOf("b", 10000))
+	w.Offers.Views = current
+	w.OK(stalled.Close())
+	w.wantTotal(notStackable, "TEN", cartOf("a", 10000))
 }
