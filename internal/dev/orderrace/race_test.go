@@ -22,7 +22,7 @@ func TestConcurrentOrderOperationsAreLinearizable(t *testing.T) {
 	}
 	for seed := range uint64(150) {
 		if err := Run(t.Context(), c, seed); err != nil {
-			t.Error(err)
+			t.Fatal(err)
 		}
 	}
 }
