@@ -134,11 +134,11 @@ async function till(olga) {
 
   // A scan is no part of an address, and leaves it in its field. Who has ordered before is not told that his boots are wrong.
   await scan(tim, 'BOOTS-NEW')
-  await tim.getByText('First order only.').waitFor()
+  await tim.getByText('First orders only.').waitFor()
   await scan(tim, 'K-100734')
   await tim.getByText('Customer IDs aren’t accepted').waitFor()
   await button('Continue without it').click()
-  await tim.getByText('First order only.').waitFor()
+  await tim.getByText('First orders only.').waitFor()
   await tim.getByLabel('Sale total').fill('129')
   const who = tim.getByLabel('Customer email or phone')
   await who.focus()

@@ -224,7 +224,7 @@ await test(async () => {
 
   // Somebody new gets the code for a first order by her address, and gets it once.
   await scan(tim, 'FIRST-5')
-  await tim.getByText('First order only.').waitFor()
+  await tim.getByText('First orders only.').waitFor()
   await examine(tim, 'who is she')
   await tim.getByLabel('Sale total').fill('30')
   await scan(tim, '4001234567890') // does not come on top of the sum
@@ -245,7 +245,7 @@ await test(async () => {
   await tim.getByRole('button', { name: /^Redeem .*10\.00$/ }).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await scan(tim, 'FIRST-5')
-  await tim.getByText('First order only.').waitFor()
+  await tim.getByText('First orders only.').waitFor()
   // The focus goes to the sum in the middle of a scan, as when the answer to the one before comes just then: nothing stays there.
   await tim.getByLabel('Product, code or customer').focus()
   await scan(tim, 'NEW@customer.example', { 1: 0.09, 2: 0.4 }, () => tim.getByLabel('Sale total').focus())
