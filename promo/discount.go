@@ -20,7 +20,7 @@ import "github.com/scrip-engine/scrip/coupon"
 // These ask for one type, mostly for free units. Look whether the new one is like that:
 //
 //	promo/buy.go, promo/currency.go, promo/most.go, promo/needs.go, promo/purchase.go, promo/recompute.go, promo/ref.go, promo/stack.go, promo/terms.go
-//	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_targets.go, wire/csv_kinds.go, wire/unknown_fields.go
+//	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_targets.go, wire/csv_kinds.go, wire/csv_kinds_asked.go, wire/unknown_fields.go
 //	offers/discount_apply.go, offers/discount_change.go, offers/evaluate.go, offers/goods.go, offers/needs.go, offers/paid_steps.go
 //	offers/redeem_past.go, offers/refuse.go, offers/rule_scope.go, offers/used_up.go, bulk/export_rows.go, bulk/import_differs.go, due/message_words.go
 //

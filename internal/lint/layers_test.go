@@ -12,7 +12,7 @@ import (
 // shows them. A package may import lower layers, and nothing of its own.
 var layers = [][]string{
 	{"internal/clock", "internal/loglimit", "internal/invariant", "internal/uring", "internal/crew", "internal/machine", "internal/binread", "internal/spelling", "internal/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
-	{"internal/origin", "internal/arena", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs", "web"},
+	{"internal/origin", "internal/arena", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
 	{"internal/objects"},
 	{"coupon"},
 	{"internal/csvrows"},
@@ -23,7 +23,7 @@ var layers = [][]string{
 	{"raftstore", "history", "filter"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
 	{"languages"},
-	{"engine/internal/core"},
+	{"engine/internal/core", "web"},
 	{"engine/internal/node"},
 	{"engine/internal/offers"},
 	{"engine/internal/base"},

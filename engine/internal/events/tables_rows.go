@@ -62,9 +62,9 @@ type rowReader struct {
 
 // The range of times that both encoding/json and PostgreSQL accept. It excludes Go's zero time,
 // which is written as NULL.
-var (
-	momentMin = time.Date(1, 1, 2, 0, 0, 0, 0, time.UTC).UnixMilli()
-	momentMax = time.Date(9999, 12, 31, 23, 59, 59, 999e6, time.UTC).UnixMilli()
+const (
+	momentMin = -62_135_510_400_000 // 0001-01-02T00:00:00Z
+	momentMax = 253_402_300_799_999 // 9999-12-31T23:59:59.999Z
 )
 
 // moment is an instant of the API for a column: the zero time for none.

@@ -38,7 +38,9 @@ const (
 var orderKinds = []shard.Kind{shard.KindSale, shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindHappening}
 
 // followedKinds adds the credits and merges that can repay a debt on another card.
-var followedKinds = slices.Concat(orderKinds, []shard.Kind{shard.KindBalance, shard.KindCustomer})
+func followedKinds() []shard.Kind {
+	return slices.Concat(orderKinds, []shard.Kind{shard.KindBalance, shard.KindCustomer})
+}
 
 // followOrders has the orders of a project settled from now on.
 func (e *Loyalty) followOrders(ctx context.Context, c *core.Call) error {
@@ -161,7 +163,7 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 	after := run.after[g.Index]
 	found, upTo := []uint64{after + 1}, after+1
 	if archived, _ := g.State.Archived(); after >= archived {
-		found, upTo = g.State.RecordsOf(nil, after, followedKinds...)
+		found, upTo = g.State.RecordsOf(nil, after, followedKinds()...)
 	}
 	if len(found) > 0 {
 		if err := e.offers.AwaitViews(ctx); err != nil {

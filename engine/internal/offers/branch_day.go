@@ -43,7 +43,7 @@ func (e *Offers) TillDay(ctx context.Context, c core.Call) (*wire.DaySums, error
 }
 
 func (e *Offers) emptyDay(c *core.Call, date string) (*wire.DaySums, error) {
-	zone, at := e.Zone(*c), e.core.Clock.Now()
+	zone, at := e.projectZone(*c), e.core.Clock.Now()
 	if date != "" {
 		day, err := time.Parse(time.DateOnly, date)
 		if err != nil || day.Year() < 2000 {

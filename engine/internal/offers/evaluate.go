@@ -119,21 +119,7 @@ func (r *Redemption) apply(p *part) {
 			f.Evaluated, p.use.GiftAsked = coupon.NoEffect, 0 // whatever the card has, it is not needed
 			idle = true
 		}
-		if p.closed {
-			p.breaks(coupon.VoucherNotActiveNow)
-		}
-		if p.lacks != "" || p.elsewhere || !p.pointsFit() {
-			p.breaks(coupon.RedemptionRules)
-		}
-		if r.isCancelled() || r.paid.isLess {
-			p.breaks(coupon.OrderRules)
-		}
-		if v.Referral && r.isSecondReferral(p) {
-			p.breaks(coupon.QuantityExceeded)
-		}
-		if r.refersItself(p) {
-			p.breaks(coupon.ReferrerRedeems)
-		}
+		r.checkEligibility(p)
 		if f.PIN != coupon.OK {
 			r.spareReserved(p)
 		}
@@ -159,6 +145,25 @@ func (r *Redemption) apply(p *part) {
 	}
 	for i := range p.takes {
 		r.ask(p.takes[i].MeterKey(v.Campaign, f.Customer), p.takes[i].Cost(&p.use))
+	}
+}
+
+// checkEligibility records the reasons to decline a code that do not depend on its amount.
+func (r *Redemption) checkEligibility(p *part) {
+	if p.closed {
+		p.breaks(coupon.VoucherNotActiveNow)
+	}
+	if p.lacks != "" || p.elsewhere || !p.pointsFit() {
+		p.breaks(coupon.RedemptionRules)
+	}
+	if r.isCancelled() || r.paid.isLess {
+		p.breaks(coupon.OrderRules)
+	}
+	if p.Look.View.Referral && r.isSecondReferral(p) {
+		p.breaks(coupon.QuantityExceeded)
+	}
+	if r.refersItself(p) {
+		p.breaks(coupon.ReferrerRedeems)
 	}
 }
 

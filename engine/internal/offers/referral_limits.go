@@ -13,7 +13,9 @@ import (
 // hold across concurrent requests, reservations and merged customers, and a rollback frees them.
 
 // referralsPerOrder allows one referral code on an order, across all programs.
-var referralsPerOrder = catalog.Limit{Scope: wire.ScopePerIdentifier, Identifier: "order", Measure: wire.MeasureRedemptions, Most: 1}
+func referralsPerOrder() *catalog.Limit {
+	return &catalog.Limit{Scope: wire.ScopePerIdentifier, Identifier: "order", Measure: wire.MeasureRedemptions, Most: 1}
+}
 
 const secondReferral = "An order accepts only one referral code"
 
@@ -29,11 +31,16 @@ func (r *Redemption) addReferralLimits(p *part) {
 		p.addImplicitLimit(l, r.E.TakeOf(l, &p.Look.View, ""))
 	}
 	if o := r.req.Order; o != nil && !wire.Unnamed(o.SourceID) {
-		l := LimitAt(&referralsPerOrder, r.countsAt(), r.zoneOf(p))
+		l := LimitAt(referralsPerOrder(), r.countsAt(), r.zoneOf(p))
 		take := r.E.TakeOf(l, &p.Look.View, "")
-		take.Meter = r.E.core.Secret.Hash(r.project.ID, coupon.DomainName, []byte("referred order\x00"+o.SourceID))
+		take.Meter = r.referralMeter()
 		p.addImplicitLimit(l, take)
 	}
+}
+
+// referralMeter names the counter of referral codes on the request's order.
+func (r *Redemption) referralMeter() coupon.Hash {
+	return r.E.core.Secret.Hash(r.project.ID, coupon.DomainName, []byte("referred order\x00"+r.req.Order.SourceID))
 }
 
 // addImplicitLimit adds a limit unless the campaign or a rule sets its own on the same meter.
@@ -46,7 +53,7 @@ func (p *part) addImplicitLimit(l *limit, take shard.Take) {
 
 // exceedsReferrals reports whether a code was declined because its order has another referral code.
 func (r *Redemption) exceedsReferrals(p *part) bool {
-	return r.isSecondReferral(p) || p.take > 0 && p.limits[p.take-1].Limit == &referralsPerOrder
+	return r.isSecondReferral(p) || p.take > 0 && r.req.Order != nil && p.takes[p.take-1].Meter == r.referralMeter()
 }
 
 // isSecondReferral reports whether the request already applies or keeps another referral code.

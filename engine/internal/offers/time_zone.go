@@ -61,8 +61,8 @@ func (e *Offers) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location 
 	return zone
 }
 
-// Zone is the time zone of the caller's project: days that a question names are its days.
-func (e *Offers) Zone(c core.Call) *time.Location {
+// projectZone returns the time zone of the caller's project.
+func (e *Offers) projectZone(c core.Call) *time.Location {
 	return e.ZoneOf(ProjectOf(&c, e.core.Catalog.View()), new(catalog.Campaign))
 }
 

@@ -40,23 +40,19 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	}
 	view := e.core.Catalog.View()
 	e.SettleDaysOf(ProjectOf(&c, view), view.Campaign(l.View.Campaign), &req.StartDate.Value, &req.ExpirationDate.Value)
-	plain := *req // of which copy the request was made is no part of what it asks for
-	plain.UpdatedAt, plain.CreatedAt = wire.Opt[wire.Time]{}, wire.Opt[wire.Time]{}
-	said, err := json.Marshal(&plain)
+	id, err := e.identifyVoucherUpdate(&c, *req)
 	if err != nil {
-		return nil, core.AsWire(&c, err)
+		return nil, err
 	}
-	id := e.core.Identify(&c, core.OpUpdate, e.core.FingerprintOf(core.OpUpdate, said))
 	if l.HasReceipt {
 		return e.stored(&c, r.Group, &l.Receipt, id.Fingerprint)
 	}
 	q := shard.Update{Ordinal: l.View.Ordinal, Project: l.View.Project}
-	v := e.core.Catalog.View()
-	now := e.showVoucher(v, &l.View)
-	if err := keepsVoucher(&c, RulesOf(ProjectOf(&c, v)), now, &l.View, req); err != nil {
+	now := e.showVoucher(view, &l.View)
+	if err := keepsVoucher(&c, RulesOf(ProjectOf(&c, view)), now, &l.View, req); err != nil {
 		return e.unlessChanged(ctx, &c, &r, err, id)
 	}
-	review := e.reviewVoucherUpdate(&c, v.Campaign(l.View.Campaign), now, req)
+	review := e.reviewVoucherUpdate(&c, view.Campaign(l.View.Campaign), now, req)
 	if review.err != nil {
 		return e.unlessChanged(ctx, &c, &r, review.err, id)
 	}
@@ -106,6 +102,16 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 		e.RecentEdits.Note(&c, saved, out.UpdatedAt)
 	}
 	return review.annotate(out, err)
+}
+
+// identifyVoucherUpdate fingerprints an update without the timestamps of the copy it was based on.
+func (e *Offers) identifyVoucherUpdate(c *core.Call, req wire.VoucherUpdate) (core.Identity, error) {
+	req.UpdatedAt, req.CreatedAt = wire.Opt[wire.Time]{}, wire.Opt[wire.Time]{}
+	body, err := json.Marshal(&req)
+	if err != nil {
+		return core.Identity{}, core.AsWire(c, err)
+	}
+	return e.core.Identify(c, core.OpUpdate, e.core.FingerprintOf(core.OpUpdate, body)), nil
 }
 
 // tellUpdate writes down what an update has made of a code, and adds the notices of the answer.
