@@ -2,8 +2,12 @@ module github.com/scrip-engine/scrip
 
 go 1.26.0
 
-// Not written in Go, though some of the npm packages there have Go files.
-ignore ./connectors
+// Test targets install npm packages in these directories, and some contain Go files.
+ignore (
+	./bin
+	./connectors
+	node_modules
+)
 
 require (
 	code.dny.dev/ssrf v0.3.0
