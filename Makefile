@@ -116,7 +116,9 @@ test-medusa: build ## test a whole Medusa shop with a real Scrip
 test-system: test-host test-browser ## run test-host and test-browser
 
 .PHONY: test-host
-test-host: build system-deps bin/scrip-wrongclock bin/first-cluster/scrip ## test with small disks, limits, wrong clocks, proxies and brokers; needs Linux and root
+test-host: build system-deps ## test with small disks, limits, wrong clocks, proxies and brokers; needs Linux and root
+	$(BUILD_WRONGCLOCK)
+	@scripts/first-cluster.sh
 	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' $(SYSTEM_TEST) -run '^TestSystem' -skip '^TestSystemConsole'
 
 .PHONY: test-browser
@@ -132,20 +134,17 @@ system-deps:
 	@scripts/web-deps.sh
 	@scripts/system-deps.sh
 
-# In a parallel run, the connector tests wait for it: they install PHP, and Medusa needs PostgreSQL
-# and Chromium. On their own they need no root.
+# In a combined run all slow targets have the same prerequisites, so they start in the given order
+# and after the installation. On their own, these need no root.
 ifneq ($(filter system-deps test-system test-host test-browser,$(MAKECMDGOALS)),)
-test-connectors test-medusa: system-deps
+mutants mutants-changed test-connectors test-medusa test-measure: build system-deps
 endif
 
-# The program that clusters are upgraded from.
-bin/first-cluster/scrip: build
-	@scripts/first-cluster.sh
-
 # A release with a clock that tests can set wrong.
+BUILD_WRONGCLOCK = go build $(BUILD_FLAGS) -tags wrongclock -o bin/scrip-wrongclock ./cmd/scrip
 .PHONY: bin/scrip-wrongclock
 bin/scrip-wrongclock:
-	CGO_ENABLED=0 go build $(BUILD_FLAGS) -tags wrongclock -o $@ ./cmd/scrip
+	$(BUILD_WRONGCLOCK)
 
 .PHONY: nemesis-short
 nemesis-short: bin/scrip-wrongclock ## a cluster of three processes under load meets each fault once
