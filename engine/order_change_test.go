@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -280,7 +281,7 @@ func TestNobodyTakesWhatAnOrderHasWhileItChanges(t *testing.T) {
 			}
 		})
 	}
-	for i := range 200 {
+	for i := range suite.Size(50, 200) {
 		if _, err := w.reorder("", "hers", fmt.Sprintf(`{"order":{"amount":%d}}`, 10000+i%7)); err != nil {
 			t.Errorf("change %d: %v", i, err)
 			break

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -77,7 +78,7 @@ func TestLiabilityHasWhatWasAcknowledged(t *testing.T) {
 		w.shop().Create("L0", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 		const tills, credits = 16, 20 // beside so many changes the views let some gather
 		owed := int64(5000)
-		for range 15 {
+		for range suite.Size(5, 15) {
 			var all sync.WaitGroup
 			for range tills {
 				all.Go(func() {
