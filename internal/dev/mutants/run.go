@@ -72,7 +72,7 @@ func (r runner) run(ctx context.Context, m mutant, built *binaries) (verdict, er
 	}
 	// Most mutants fail the quick size of their test. A few need four logs or more crash points.
 	v, err := r.runAtSize(ctx, m, built, "quick")
-	if err == nil && v.passed {
+	if err == nil && v.passed && ctx.Err() == nil {
 		return r.runAtSize(ctx, m, built, "full")
 	}
 	return v, err
