@@ -80,8 +80,8 @@ func (l *Language) fits(at string, ours, english any) bool {
 		if !ok {
 			return l.unfit(at, "must be an object of named strings")
 		}
-		if other, counts := english["other"].(string); counts && len(english) == 2 && english["one"] != nil {
-			return l.pluralFits(at, words, other)
+		if _, counts := english["other"].(string); counts && len(english) == 2 && english["one"] != nil {
+			return l.pluralFits(at, words, english)
 		}
 		keep(l, at, words, english, l.fits)
 		return true
@@ -104,7 +104,7 @@ func placesOf(text string) []string {
 	return slices.Compact(slices.Sorted(slices.Values(place.FindAllString(text, -1))))
 }
 
-func (l *Language) pluralFits(at string, forms Words, english string) bool {
+func (l *Language) pluralFits(at string, forms, english Words) bool {
 	if forms["other"] == nil {
 		return l.unfit(at, `needs the form "other"`)
 	}
@@ -112,7 +112,13 @@ func (l *Language) pluralFits(at string, forms Words, english string) bool {
 		if !slices.Contains(pluralForms, form) {
 			return l.unfit(at+"."+form, "is not one of the plural forms "+strings.Join(pluralForms, ", "))
 		}
-		if !l.fits(at+"."+form, forms[form], english) {
+		// The English singular may omit a placeholder, so a translation may follow either form.
+		model := english["other"]
+		text, _ := forms[form].(string)
+		if same, ok := english[form].(string); ok && slices.Equal(placesOf(text), placesOf(same)) {
+			model = same
+		}
+		if !l.fits(at+"."+form, forms[form], model) {
 			return false
 		}
 	}

@@ -56,7 +56,7 @@ func TestTextsThatDoNotFitAreLeftOutAndNamed(t *testing.T) {
 	f(`{"customer": {"left": {"other": "MAL {2}", "some": "{2}"}}}`, "customer.left.some: is not one of the plural forms")
 	f(`{"till": {"days": ["MAL"]}}`, "till.days: must be a list of 2")
 	f(`{"shoppers": {"Only {amount} left.": "MAL {montant}"}}`, "shoppers.Only {amount} left.: has the placeholders")
-	f(`{"mails": {"sign_in_code": {"subject": "MAL", "body": "sans code"}}}`, "mails.sign_in_code.body: must have {code}")
+	f(`{"mails": {"sign_in_code": {"subject": "MAL", "body": "sans code"}}}`, "mails.sign_in_code.body: must contain {code}")
 	f(`{"forms": {"day": "MAL DD/MM/YYYY"}}`, "forms: ")
 }
 
