@@ -48,13 +48,16 @@ export function interpreter(texts: Record<string, string>): (text: string) => st
   const tried = new Map<string, string | undefined>() // parts of the text that is being said
 
   function fill({ form, said, joins: both, loose }: Sentence, text: string): string | undefined {
-    const gaps = form.exec(text)?.slice(1).map(inParts)
+    const raw = form.exec(text)?.slice(1)
+    if (both && predicate.test(raw?.[1] ?? '')) return undefined // two clauses, not a list
+    const gaps = raw?.map(inParts)
     if (!gaps || gaps.some((gap) => english(gap.left) >= (loose ? 2 : 4)) || (both && !gaps[0]?.some)) return undefined
     return said.replace(/\{(\d)\}/g, (_, n: string) => gaps[Number(n) - 1]?.text ?? '')
   }
 
   function behindName(text: string): string | undefined {
     for (let at = text.indexOf(' '); at > 0 && english(text.slice(0, at)) < 4; at = text.indexOf(' ', at + 1)) {
+      if (/ (and|or|but|which)$/.test(text.slice(0, at))) break // a name does not end in a conjunction
       const rest = first(predicates, (s) => fill(s, text.slice(at + 1)))
       if (rest !== undefined) return text.slice(0, at) + (/^\p{Lu}/u.test(rest) ? ': ' : ' ') + rest
     }
