@@ -20,6 +20,9 @@ function sentencesOf(texts: Record<string, string>): Sentence[] {
 /** What goes on from the name of a field or of a column. */
 const predicate = /^(has|is|may|must|needs|can|cannot|was|gives|does|makes|repeats|occurs|are|would|conflicts|contains|differs|exceeds|indicates|refers|requires)\b/
 
+/** Text that ends in a conjunction is the start of a clause, not a name. */
+const openClause = / (and|or|but|which)$/
+
 const ofSentences = /\b(is|are|was|has|have|not|which|what|that|it|may|must|be|does|cannot|says|gives)\b/g
 const alsoInNames = /\b(the|an?|of|to|for|with|and|or|in|one)\b/g
 
@@ -50,6 +53,7 @@ export function interpreter(texts: Record<string, string>): (text: string) => st
   function fill({ form, said, joins: both, loose }: Sentence, text: string): string | undefined {
     const raw = form.exec(text)?.slice(1)
     if (both && predicate.test(raw?.[1] ?? '')) return undefined // two clauses, not a list
+    if (raw?.some((gap) => openClause.test(gap))) return undefined
     const gaps = raw?.map(inParts)
     if (!gaps || gaps.some((gap) => english(gap.left) >= (loose ? 2 : 4)) || (both && !gaps[0]?.some)) return undefined
     return said.replace(/\{(\d)\}/g, (_, n: string) => gaps[Number(n) - 1]?.text ?? '')
@@ -57,7 +61,7 @@ export function interpreter(texts: Record<string, string>): (text: string) => st
 
   function behindName(text: string): string | undefined {
     for (let at = text.indexOf(' '); at > 0 && english(text.slice(0, at)) < 4; at = text.indexOf(' ', at + 1)) {
-      if (/ (and|or|but|which)$/.test(text.slice(0, at))) break // a name does not end in a conjunction
+      if (openClause.test(text.slice(0, at))) break
       const rest = first(predicates, (s) => fill(s, text.slice(at + 1)))
       if (rest !== undefined) return text.slice(0, at) + (/^\p{Lu}/u.test(rest) ? ': ' : ' ') + rest
     }
