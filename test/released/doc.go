@@ -4,7 +4,7 @@
 //
 //	data, backup, kept  a data directory, a backup that was asked for, and one that was kept all the
 //	                    time; steps.txt says what is in them
-//	logs                a data directory with four logs (some.txt)
+//	logs                a data directory with four logs, which only v1.1.0 and earlier created (some.txt)
 //	cluster             the directories of three nodes, and a backup of their cluster (some.txt)
 //
 // What a green run means, for the data directory and for the restored backups:

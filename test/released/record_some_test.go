@@ -12,16 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
-// recordLogs writes a data directory with four logs.
-func recordLogs(t *testing.T, folder string) {
-	dir := filepath.Join(t.TempDir(), "data")
-	n := open(t, dir, time.Now(), func(c *engine.Config) { c.Shards = 4 })
-	tellSome(t, n, folder)
-	n.stop()
-	stopped(t, folder)
-	pack(t, dir, filepath.Join(folder, "data.tar.gz"))
-}
-
 // clusterNames are the nodes of the recorded clusters.
 var clusterNames = []string{"a", "b", "c"}
 

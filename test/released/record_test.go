@@ -59,7 +59,6 @@ func TestRecord(t *testing.T) {
 			s.answers(dir, folder, &p)
 		}
 	}
-	recordLogs(t, filepath.Join(folder, "logs"))
 	recordCluster(t, filepath.Join(folder, "cluster"))
 }
 
