@@ -42,7 +42,8 @@ func Example() {
 		case err == nil:
 			fmt.Println(id, "total:", res.Order.TotalAmount)
 		case client.IsRefusal(err):
-			fmt.Println(id, "declined:", client.KeyOf(err))
+			decline, _ := errors.AsType[*wire.Error](err)
+			fmt.Println(id, "declined:", decline.Key)
 		case client.IsUnknown(err):
 			fmt.Println(id, "may have succeeded: retry with the same idempotency key")
 		default:
