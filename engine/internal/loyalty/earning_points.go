@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"math"
+	"slices"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -28,20 +29,24 @@ func newOrdersEarned(reg prometheus.Registerer) prometheus.Counter {
 	return total
 }
 
-// earn gives the customer the points of every rule that the order met then, by its record.
-func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, rec *shard.Record) error {
+// earn credits the points of every rule that applied to the purchase. then is the order as of t.
+func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, t turn) error {
+	rec := t.rec
 	v := e.core.Catalog.View()
 	cards := map[uint32]*shard.CodeView{}
-	for _, d := range e.rulesAt(v, rec, "") {
+	for _, d := range e.rulesAt(v, t.purchase, "") {
 		r, _ := e.offers.Earnings.Of(d) // rulesAt has read it
 		program := v.Campaign(d.Campaign)
 		if o.has(d.Ordinal) {
 			continue
 		}
+		if d.Updated > t.purchase.Stamp && o.earnedBefore(d.Updated) {
+			continue // the rule may apply only because of the edit
+		}
 		card, looked := cards[program.Ordinal]
 		if !looked {
 			var err error
-			if card, err = e.memberOf(rec.Project, o.customer, program, rec.Stamp); err != nil {
+			if card, err = e.memberOf(rec.Project, o.customer, program, t.purchase.Stamp); err != nil {
 				return err
 			}
 			cards[program.Ordinal] = card
@@ -55,7 +60,7 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 			cards[program.Ordinal] = card
 		}
 		if err == nil {
-			points, err = e.inTier(ctx, c, card, d, rec, points)
+			points, err = e.inTier(ctx, c, card, d, t.purchase, points)
 		}
 		if err != nil {
 			return err
@@ -99,7 +104,8 @@ func (e *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rule
 
 // earnAnew has an order that is paid again, for another amount, earn by that. It keeps what it earned
 // by a rule that is gone.
-func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, then *earningOrder, by *earnedBy, rec *shard.Record) error {
+func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, o, then *earningOrder, by *earnedBy, t turn) error {
+	rec := t.rec
 	d := e.core.Catalog.View().Document(by.newest.Rule)
 	if d == nil {
 		if isReferral(by.newest.Rule) && by.newest.Stands > 0 && offers.IsChange(rec) { // its reward does not depend on the amount
@@ -107,21 +113,17 @@ func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, then *earningOrder
 		}
 		return nil
 	}
-	r, ok := e.offers.Earnings.Of(d)
-	if !ok || !isOpen(r, d, rec.Stamp) {
-		return nil
-	}
-	var card shard.Look
-	e.core.ShardOf(by.card.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: by.card.Slot, Ordinal: by.card.Ordinal}, &card)
-	points, err := e.pointsOfOrder(ctx, c, r, then, rec)
-	if err == nil {
-		points, err = e.inTier(ctx, c, &card.View, d, rec, points)
-	}
-	if err == nil {
+	points, ok, err := e.pointsAtTurn(ctx, c, d, o, then, by, t)
+	if ok && err == nil {
 		by.anew, by.newest.First, by.newest.Of = true, points, then.amount
 		by.basis = rec.ID
 	}
 	return err
+}
+
+// earnedBefore reports whether the order had a ledger entry before an instant.
+func (o *earningOrder) earnedBefore(at int64) bool {
+	return slices.ContainsFunc(o.earned, func(by *earnedBy) bool { return by.since < at })
 }
 
 func (o *earningOrder) has(rule uint32) bool { return o.earnedBy(rule) != nil }

@@ -98,7 +98,7 @@ func (e *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGro
 		if err != nil {
 			return err
 		}
-		if err := e.earn(ctx, c, o, then, rec); err != nil {
+		if err := e.earn(ctx, c, o, then, turns[at]); err != nil {
 			return err
 		}
 	}

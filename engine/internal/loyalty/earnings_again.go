@@ -21,6 +21,8 @@ type turn struct {
 	rec *shard.Record
 	// placed: the order was placed by it, for the first time or again.
 	placed bool
+	// purchase determines the rules and tier: rec, or for a change the purchase that it amends.
+	purchase *shard.Record
 }
 
 // turnsOf finds the turns of an order since it was placed last. They follow from its records alone, so it does
@@ -34,6 +36,13 @@ func (e *Loyalty) turnsOf(c *core.Call, o *earningOrder, rec *shard.Record) (tur
 		sales = append(slices.Clone(sales), rec) // one of more than are read
 		slices.SortFunc(sales, func(a, b *shard.Record) int { return offers.MomentOf(a).Compare(offers.MomentOf(b)) })
 	}
+	var purchase *shard.Record
+	add := func(rec *shard.Record, placed bool) {
+		if purchase == nil || !offers.IsChange(rec) {
+			purchase = rec
+		}
+		turns = append(turns, turn{rec, placed, purchase})
+	}
 	settled := slices.IndexFunc(sales, func(s *shard.Record) bool { return s.Counted().Settled })
 	for i := range o.Redemptions {
 		rec := &o.Redemptions[i].Rec
@@ -44,11 +53,11 @@ func (e *Loyalty) turnsOf(c *core.Call, o *earningOrder, rec *shard.Record) (tur
 		if placed {
 			turns = turns[:0]
 		}
-		turns = append(turns, turn{rec, placed})
+		add(rec, placed)
 	}
 	for _, s := range sales {
 		if before := s.Before(); s.Uses > 0 && (before.Orders == 0 || before.Customer == coupon.ID{} || s.IsChanged()) {
-			turns = append(turns, turn{rec: s})
+			add(s, false)
 		}
 	}
 	return turns, nil
@@ -77,7 +86,7 @@ func (e *Loyalty) followTurns(ctx context.Context, c *core.Call, o *earningOrder
 			continue
 		}
 		before := *by
-		if err := e.earnAnew(ctx, c, then, by, t.rec); err != nil {
+		if err := e.earnAnew(ctx, c, o, then, by, t); err != nil {
 			return nil, err
 		}
 		if same && by.newest.First == before.newest.First { // other codes or goods, which earn the same

@@ -46,16 +46,16 @@ func (e *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder,
 	if !ok || o.amount != entry.Of {
 		return o.due(entry), false, nil
 	}
-	sold, err := e.orderAsOf(c, o, basis)
-	if err != nil {
-		return 0, false, err
-	}
-	whole, err := e.pointsOfOrder(ctx, c, rule, sold, basis)
+	sold, whole, err := e.pointsAsOf(ctx, c, rule, o, basis)
 	if err != nil || whole == 0 {
 		return o.due(entry), false, err
 	}
-	kept, err := e.pointsOfOrder(ctx, c, rule, o.kept(sold), basis)
-	points = entry.First - shareOf(entry.First, whole-kept, whole)
+	total, err := e.earningTotal(c, o, basis)
+	if err != nil {
+		return 0, false, err
+	}
+	kept, err := e.pointsOfOrder(ctx, c, rule, o.kept(sold, total), basis)
+	points = rescale(entry.First, min(kept, whole), whole)
 	switch {
 	case rule.Loyalty.Type == wire.EarnFixed && o.emptied: // shipping alone earns no bonus
 		points = 0
@@ -65,12 +65,39 @@ func (e *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder,
 	return points, d.Updated <= basis.Stamp, err
 }
 
-// kept returns the order without its returns. sold is the order at the time of purchase.
-func (o *earningOrder) kept(sold *earningOrder) *earningOrder {
+// earningTotal returns the order's total without the codes and cards of requests made after it
+// earned, which do not lower its points.
+func (e *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Record) (int64, error) {
+	turns, err := e.turnsOf(c, o, basis)
+	if err != nil {
+		return 0, err
+	}
+	at := offers.MomentOf(basis)
+	for _, t := range turns { // a turn that earns the same points does not advance basis
+		if (t.placed || t.rec.IsChanged()) && at.IsBefore(t.rec) {
+			at = offers.MomentOf(t.rec)
+		}
+	}
+	earning := *o.AsRedeemed()
+	later := slices.IndexFunc(earning.Redemptions, func(r offers.RedeemedOn) bool { return at.IsBefore(&r.Rec) })
+	if later < 0 {
+		return o.shown.TotalAmount, nil
+	}
+	earning.Redemptions = earning.Redemptions[:later]
+	shown, err := e.offers.ShowOrder(&earning)
+	if err != nil {
+		return 0, err
+	}
+	return shown.TotalAmount, nil
+}
+
+// kept returns the order without its returns. sold is the order at the time of purchase, and total
+// is the result of earningTotal.
+func (o *earningOrder) kept(sold *earningOrder, total int64) *earningOrder {
 	kept, shown := *o, *o.shown
 	kept.amount, kept.shown = o.amount-o.returned, &shown
 	shown.Amount, shown.InitialAmount = kept.amount, wire.Some(kept.amount)
-	shown.TotalAmount = max(shown.TotalAmount-shown.ReturnedAmount.Or(0), 0)
+	shown.TotalAmount = max(total-shown.ReturnedAmount.Or(0), 0)
 	shown.Items = offers.KeptLines(shown.Items, sold.shown.Items)
 	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
 	return &kept
