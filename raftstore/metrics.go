@@ -66,17 +66,17 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 		snapshotSeconds: hist("image_seconds", "Time to write a snapshot in seconds.", secondsBuckets),
 		snapshotBytes: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Namespace: "scrip", Subsystem: "raftstore", Name: "image_bytes", Help: "Size of the latest snapshot in bytes."}, label),
-		snapshotFailures: counter("image_failures_total", "Failed attempts to persist a snapshot."),
-		snapshotsRefused: counter("images_refused_total", "Snapshots skipped for lack of disk space above the watermark. The log grows until one succeeds."),
+		snapshotFailures: counter("image_failures_total", "Failures to persist a snapshot."),
+		snapshotsRefused: counter("images_refused_total", "Snapshots refused for lack of disk space above the watermark. The log grows until one succeeds."),
 		installs:         counter("images_installed_total", "Snapshots installed from the leader because this node fell behind."),
-		readIndexes:      counter("proofs_total", "Leadership confirmations (read indexes) required for in-memory reads."),
+		readIndexes:      counter("proofs_total", "Proofs of leadership (read indexes) required for in-memory reads."),
 		unknown:          counter("unknown_total", "Entries with an unknown outcome, which callers must retry."),
-		refused:          counter("refused_total", "Proposals rejected because the queue was full."),
-		leaderChanges:    counter("leader_changes_total", "Times this node gained or lost leadership."),
+		refused:          counter("refused_total", "Proposals refused because the queue was full."),
+		leaderChanges:    counter("leader_changes_total", "Leader changes in which this node gained or lost leadership."),
 		oldestWrite: prometheus.NewGauge(prometheus.GaugeOpts{Namespace: "scrip", Subsystem: "raftstore", Name: "oldest_write_seconds",
 			Help: "Age in seconds of the oldest pending file operation at the last watchdog check. The process exits at the stall limit."}),
 		slowWrites: prometheus.NewCounter(prometheus.CounterOpts{Namespace: "scrip", Subsystem: "raftstore", Name: "slow_writes_total",
-			Help: "File operations that took more than half of the stall limit."}),
+			Help: "Writes and other file operations that took more than half of the stall limit."}),
 	}
 	if reg == nil {
 		return m, nil

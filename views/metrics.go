@@ -25,7 +25,7 @@ func newCollector(v *Views) *collector {
 		lagSeconds: desc("lag_seconds", "Lag of the views behind the journal, in seconds of replicated time.", "shard"),
 		seq:        desc("watermark_seq", "Sequence number of the latest indexed journal record.", "shard"),
 		bytes:      desc("disk_bytes", "Size of the views on disk in bytes."),
-		n:          desc("rebuilds_total", "Times the views were rebuilt."),
+		n:          desc("rebuilds_total", "Rebuilds of the views."),
 	}
 }
 

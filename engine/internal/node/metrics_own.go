@@ -30,13 +30,13 @@ func newMetrics(reg prometheus.Registerer) *Metrics {
 	reg.MustRegister(archiving)
 	return &Metrics{
 		clockRefused: counter("clock_refused_total",
-			"Log entries rejected with clock_jump because the clock jumped ahead by more than an hour."),
+			"Log entries refused with clock_jump because the clock jumped ahead by more than an hour."),
 		clockAccepted: counter("clock_accepted_total", "Forward clock jumps accepted by an operator."),
 		archiving:     archiving,
 		archiveFailures: counter("seal_failures_total",
-			"Failed attempts to archive journal records. Archiving is retried."),
+			"Failures to archive journal records. Archiving is retried."),
 		backupFailures: counter("backup_failures_total",
-			"Failed attempts to update the continuous backup. Updates are retried."),
+			"Failures to update the continuous backup. Updates are retried."),
 		differing: newDiffering(reg),
 	}
 }

@@ -43,7 +43,7 @@ func newMetrics(reg prometheus.Registerer) *metrics {
 	m.RulesUnanswered = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_rules_unanswered_total",
 		Help: "Validation rules that could not be evaluated (unanswered) and so declined a code: order data is missing, or a newer version wrote the rule."})
 	m.SoldBeyondLimit = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_sold_beyond_limit_total",
-		Help: "Uses of a code or gift card that a shop reported but that could not be redeemed in full. Retries are not counted."})
+		Help: "Uses of a code or gift card that a shop reported beyond its limit or balance, or that otherwise could not be redeemed in full. Retries are not counted."})
 	m.succeeded, m.replayed = outcomes.WithLabelValues("succeeded"), outcomes.WithLabelValues("replayed")
 	for _, k := range wire.Keys() {
 		m.ByKey[k.Key] = outcomes.WithLabelValues(k.Key)
