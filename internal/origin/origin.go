@@ -56,6 +56,9 @@ func Recognise(header []string) *Origin {
 	var best *Origin
 	most := 0
 	for i := range systems {
+		if systems[i].name == voucherify.name && repeatsFieldAsPath(header) {
+			continue
+		}
 		n := systems[i].marks(names)
 		if n < most || n == 0 || n == most && best != nil {
 			continue

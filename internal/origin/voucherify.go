@@ -1,6 +1,9 @@
 package origin
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // voucherify has the fields of its export as columns, most of which are ours, too.
 var voucherify = system{
@@ -38,6 +41,16 @@ var voucherify = system{
 	},
 	sets:   []target{kind, giftAmount, giftBalance, loyaltyBalance},
 	finish: finishVoucherify,
+}
+
+// repeatsFieldAsPath reports whether the header has a field under both its path and its flat name,
+// such as gift.balance and gift_balance. Only Scrip exports both. The list in never cannot express
+// this, because the two names fold to the same string.
+func repeatsFieldAsPath(header []string) bool {
+	return slices.ContainsFunc(header, func(name string) bool {
+		object, field, isPath := strings.Cut(name, ".")
+		return isPath && slices.Contains(header, object+"_"+field)
+	})
 }
 
 func finishVoucherify(r *row) (refused string) {

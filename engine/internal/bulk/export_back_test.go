@@ -89,6 +89,14 @@ func TestChosenColumnsOfCodesAreReadBack(t *testing.T) {
 	for i, other := range others {
 		w.back("voucher", "", slices.Concat([]string{"code"}, strings.Split(other, ","), worths[i%len(worths)]), wire.AmountsMinor, true)
 	}
+	// A field under both of its names must not become metadata.
+	for _, pair := range [][]string{
+		{"discount_amount_limit", "discount.amount_limit"},
+		{"redemption.quantity", "redemption_quantity"},
+	} {
+		columns := slices.Concat([]string{"code", "metadata", "customer_source_id"}, pair, worths[0])
+		w.back("voucher", "", columns, wire.AmountsMajor, false)
+	}
 	for range 40 {
 		columns := append([]string{"code"}, worths[r.IntN(len(worths))]...)
 		for _, at := range r.Perm(len(others) - 1)[:r.IntN(8)] {
