@@ -157,6 +157,9 @@ func (t *twice) add(code string, rec *record, cells []string, currency string) {
 		return
 	}
 	for _, cell := range cells {
+		if strings.TrimSpace(cell) == rec.item.Code {
+			cell = code // two spellings of one code are duplicates, not a conflict
+		}
 		row.cells = 31*row.cells + maphash.String(t.seed, cell)
 	}
 	if rec.item.Gift != nil {

@@ -49,6 +49,9 @@ func TestACodeIsLeftOutWithAllItsRows(t *testing.T) {
 	f("Card number,Gift amount,Balance\n", "MOIN-1,$20.00,\n", "moin-1,$20.00,$5.00\n", "OTHER-1,$20.00,$5.00\n", wire.ImportHints{})
 
 	w := newWorld(t, 1)
+	if asked := w.dryWith("Code,Discount,Limit\nMOIN,10%,5\nmoin,10%,5\n").Questions; len(asked) > 0 {
+		t.Errorf("rows that differ only in the case of the code raise questions: %+v", asked)
+	}
 	const twice = "Code,Discount,Limit\nMOIN,10%,5\nmoin,12%,5\n"
 	w.hasAll(w.dryWith(twice).Questions, `"value":"10%"`, `"value":"12%"`)
 	w.hasAll(w.dryWith(twice, "line 2:skip"), `"codes_count":1,`, "so this row is imported")
