@@ -62,7 +62,7 @@ func TestOtherTermsOfCampaignsAreChanged(t *testing.T) {
 	w.shop().Add("Limited", "A", `{}`)
 	w.shop().Redeem("A", `,"order":{"amount":1000}`)
 	out, err := w.offers.UpdateCampaign(t.Context(), w.c, "Limited", basetest.Decode[wire.CampaignUpdate](t, `{"limits":[{"scope":"per_campaign","redemptions":1}]}`))
-	if w.ok(err); len(out.Notices) != 1 || !strings.Contains(out.Notices[0], "limit of 1 redemptions is reached") {
+	if w.ok(err); len(out.Notices) != 1 || !strings.Contains(out.Notices[0], "limit of 1 redemptions is already reached") {
 		t.Errorf("%q", out.Notices)
 	}
 	w.shop().Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":500}}}`)

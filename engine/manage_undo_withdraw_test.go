@@ -113,7 +113,7 @@ func TestUndoneCodesRedeemOnNoNode(t *testing.T) {
 	c := newCluster(t, 3)
 	a, b := c.lead(0), c.nodes[1]
 	for _, g := range a.core.Groups() {
-		a.ok(g.RaiseVersion(c.ctx, shard.WithdrawVersion))
+		a.ok(g.RaiseVersion(c.ctx, catalog.Format4))
 	}
 	made, budget := a.importMany()
 	tune := func(w *world, budget int64) {

@@ -21,6 +21,7 @@ func (c *cluster) misses(w *world) {
 
 // Without it: who starts a server by hand and forgets a flag has no backup, and nobody hears of it for a day.
 func TestABackupThatIsNoLongerKept(t *testing.T) {
+	t.Parallel() // pauses the test, so it must precede the timeout
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	c := &cluster{t: t, ctx: ctx}

@@ -152,7 +152,7 @@ func TestASpoiledSpoolIsRefused(t *testing.T) {
 		t.Errorf("restored from a spoiled file: %v", err)
 	}
 	err = jobs.RestoreSpool(w.fs, "/bak/spool", "/other", []jobs.SpoolFile{{Name: "../cluster.secret"}})
-	if err == nil || !strings.Contains(err.Error(), "invalid file name") {
+	if err == nil || !strings.Contains(err.Error(), "invalid spool file name") {
 		t.Errorf("a file outside the spool: %v", err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,6 +27,7 @@ type lostDisk struct {
 
 func newLostDisk(t *testing.T) *lostDisk {
 	t.Helper()
+	suite.Parallel(t) // pauses the test, so it must precede the timeout
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	t.Cleanup(cancel)
 	l := &lostDisk{ctx: ctx, at: addresses(t, 3)}

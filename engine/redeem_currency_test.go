@@ -125,8 +125,8 @@ func TestTheBudgetIsNamedThatHasAnotherCurrency(t *testing.T) {
 	rule := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than":[100]}}}`).ID
 	w.ruled("Ruled", "RULED", rule)
 	for code, want := range map[string]string{
-		"W10":   "The order is in HUF, and a budget of the voucher is in USD",
-		"RULED": "The order is in HUF, and a rule of the voucher is in USD",
+		"W10":   "The order is in HUF, but a budget of the voucher is in USD",
+		"RULED": "The order is in HUF, but a rule of the voucher is in USD",
 	} {
 		if e := w.shop().Refused(code, `,"order":{"currency":"HUF","amount":2000000}`, wire.KeyCurrencyMismatch); e.Details != want {
 			t.Errorf("%s: %q, want %q", code, e.Details, want)

@@ -34,7 +34,7 @@ func TestLimitsAreNamedByWhatTheyCount(t *testing.T) {
 		w.shop().Add(name, name+"-B", `{}`)
 		r := w.shop().Redeem(name+"-A", more)
 		e := w.shop().Refused(name+"-A", more, key)
-		words := map[string]string{"per_code": "taken", "per_customer_per_code": "by this customer", "per_customer_per_campaign": "by this customer",
+		words := map[string]string{"per_code": "1 of 1 redemptions used", "per_customer_per_code": "by this customer", "per_customer_per_campaign": "by this customer",
 			"per_campaign": "by the whole campaign", "per_identifier": "for this device"}[scope]
 		if e.LimitScope != scope || e.LimitMeasure != measure || !strings.Contains(e.Details, words) {
 			t.Errorf("%s: %+v", limit, e)

@@ -81,7 +81,7 @@ func TestARedeemedOrderKeepsItsCurrency(t *testing.T) {
 		paid := w.shop().Redeem("EUROS", in("EUR"))
 		_, err := change(number, `{"currency":"USD"}`)
 		w.wants(err, wire.KeyCurrencyMismatch)
-		if e := w.shop().Refused("TEN", in("USD"), wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "keeps") {
+		if e := w.shop().Refused("TEN", in("USD"), wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "currency cannot change") {
 			t.Errorf("%+v", e)
 		}
 		o, err := change(number, `{"status":"PAID"}`)

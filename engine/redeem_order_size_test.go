@@ -176,7 +176,7 @@ func TestValidationRefusesTheSameSizes(t *testing.T) {
 		"several":               w.offers.Validate(ctx, w.c, stack(t, "TEN OTHER", order(most+1)), new(wire.ValidationResponse)),
 		"redemption of several": w.Redeem(ctx, w.c, stack(t, "TEN OTHER", order(most+1)), new(wire.RedeemResponse)),
 	} {
-		if e, ok := err.(*wire.Error); !ok || e.Key != wire.KeyInvalidPayload || e.Field != "order" || !strings.Contains(e.Details, "at most 256") {
+		if e, ok := err.(*wire.Error); !ok || e.Key != wire.KeyInvalidPayload || e.Field != "order" || !strings.Contains(e.Details, "the limit is 256") {
 			t.Errorf("%s of one byte too much: %v", what, err)
 		}
 	}

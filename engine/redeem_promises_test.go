@@ -37,7 +37,7 @@ func TestMoneyOnACardThatCannotBeSpent(t *testing.T) {
 	}
 	f("100", "")
 	w.advance(10_000)
-	f("100", "ended at 2027-01-15T08:00:10")
+	f("100", "expired at 2027-01-15T08:00:10")
 	f("-100", "")
 	_, err := w.offers.SetVoucherEnabled(t.Context(), w.c, "CARD", false)
 	w.ok(err)

@@ -56,7 +56,8 @@ func parseSources(t *testing.T) map[string]*ast.FuncDecl {
 	}
 	sources := map[string]*ast.FuncDecl{}
 	for _, file := range files {
-		if strings.HasSuffix(file, "_test.go") {
+		// Calls are resolved by name alone, so leave out the ops server, which no route calls.
+		if strings.HasSuffix(file, "_test.go") || strings.HasPrefix(file, "ops") {
 			continue
 		}
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)

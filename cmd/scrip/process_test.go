@@ -294,13 +294,13 @@ func verbs(t *testing.T, dir string) {
 	f(codeDone, "till", "keys", "ls")
 
 	file := write(t, "codes.csv", "Code\nNEW-1\nNEW-2\nNEW-2\n")
-	f(codeNotDone, "Created     2", "import", file, "--campaign", "summer-sale")
-	f(codeNotDone, "Created     2", "import", file, "--campaign", "summer-sale") // the same job, not another one
+	f(codeNotDone, "Created       2", "import", file, "--campaign", "summer-sale")
+	f(codeNotDone, "Created       2", "import", file, "--campaign", "summer-sale") // the same job, not another one
 	if rejects, err := os.ReadFile(file + ".rejects.csv"); err != nil || !strings.Contains(string(rejects), "NEW-2,"+wire.KeyDuplicateFound) {
 		t.Errorf("rejects: %q, %v", rejects, err)
 	}
 	codes := filepath.Join(t.TempDir(), "codes.csv")
-	f(codeDone, "Created   300", "generate", "--campaign", "summer-sale", "--count", "300", "--pattern", "GEN-####-####", "--csv", codes)
+	f(codeDone, "Created     300", "generate", "--campaign", "summer-sale", "--count", "300", "--pattern", "GEN-####-####", "--csv", codes)
 	if text, err := os.ReadFile(codes); err != nil || strings.Count(string(text), "\nGEN-") != 300 || !strings.Contains(string(text), "\nNEW-1,") {
 		t.Errorf("%d bytes of codes, %v", len(text), err)
 	}

@@ -28,7 +28,7 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 		}
 		var rejects bytes.Buffer
 		other.OK(other.RejectsCSV(ctx, other.Call, done.ID, &rejects))
-		if !strings.Contains(rejects.String(), "in EUR here") {
+		if !strings.Contains(rejects.String(), "prices are in EUR") {
 			t.Error(rejects.String())
 		}
 	}

@@ -31,7 +31,7 @@ func TestRowsOfASpreadsheet(t *testing.T) {
 	}
 	for _, refused := range []struct{ kind, file, want string }{
 		{wire.AsyncCustomersImport, "Source_ID:Name\na:b\n", "Separate cells with"},
-		{wire.AsyncCustomersImport, "Source_ID;E-Mail;email\na;b;c\n", "twice"},
+		{wire.AsyncCustomersImport, "Source_ID;E-Mail;email\na;b;c\n", "Duplicate column"},
 		{wire.AsyncProductsImport, "source_id:name\na:b\n", "Separate cells with"},
 	} {
 		_, err := w.ImportRows(ctx, w.Call, refused.kind, FormatCSV, strings.NewReader(refused.file))

@@ -81,7 +81,7 @@ func TestRowsWithoutAUsableName(t *testing.T) {
 	}
 	const customer = "source_id;email;phone"
 	f(wire.AsyncCustomersImport, customer, "1.00E+05;;", `source_id is "1.00E+05", which was truncated by a spreadsheet: format the column as text`)
-	f(wire.AsyncCustomersImport, customer, "7;;4,91512E+12", `phone is "4,91512E+12", which a spreadsheet`)
+	f(wire.AsyncCustomersImport, customer, "7;;4,91512E+12", `phone is "4,91512E+12", which was truncated by a spreadsheet`)
 	f(wire.AsyncCustomersImport, customer, "#N/A;;", `source_id is "#N/A", which is a spreadsheet error`)
 	f(wire.AsyncCustomersImport, customer, "7;not-an-email;", `email is "not-an-email", which is not an email address`)
 	f(wire.AsyncCustomersImport, customer, "100000;Ann.Lee+shop@müller.example;+49 151 7654321", "")

@@ -78,7 +78,7 @@ func TestFilesOfCustomersAndProducts(t *testing.T) {
 	if got := w.Voucher("A").Metadata; string(got) != `{"old":1,"shop":"Ulm"}` {
 		t.Errorf("%s", got)
 	}
-	for file, want := range map[string]string{"name\nBoot\n": "source_id", "source_id,Source_ID\na,b\n": "twice", "source_id\n": "no rows"} {
+	for file, want := range map[string]string{"name\nBoot\n": "source_id", "source_id,Source_ID\na,b\n": "Duplicate column", "source_id\n": "no rows"} {
 		_, err := w.ImportRows(ctx, w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader(file))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v", file, err)

@@ -233,7 +233,7 @@ func TestAWebhookEnds(t *testing.T) {
 	await.Until(t, "the webhook", func() bool { return state().FailingSince != 0 })
 	w.Advance(webhookLost)
 	await.Until(t, "the webhook", func() bool { return !state().Active })
-	if now := state(); !strings.Contains(now.Error, "answered 500") {
+	if now := state(); !strings.Contains(now.Error, "returned 500") {
 		t.Errorf("%+v does not say why", now)
 	}
 	shop.set(false)
