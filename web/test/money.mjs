@@ -42,7 +42,7 @@ await test(async () => {
     expect(`${currency} ${gift.balance} is left, and ${left} is right`, gift.balance === left)
 
     await olga.goto(`${address}/console/p/${id}/codes/CARD-${currency}`)
-    await says(rest, olga.getByText('Balance'))
+    await says(rest, olga.getByRole('columnheader', { name: 'Balance' }))
     await olga.goto(`${address}/console/p/${id}/gift-cards`)
     await says(rest, olga.getByRole('rowheader', { name: 'Closing balance' }))
     const paid = full - left

@@ -170,7 +170,7 @@ await test(async () => {
   await later.goto(`${address}/my/you`)
   await later.getByLabel('City').fill('Ulm')
   await later.getByRole('button', { name: 'Save' }).click()
-  await later.getByText('Saved').waitFor()
+  await later.getByText('Saved', { exact: true }).waitFor()
   await later.getByLabel('The shop may send me offers').click()
   await later.locator('input:checked').waitFor() // when the server said so
   const saved = later.waitForEvent('download')

@@ -124,7 +124,7 @@ await test(async () => {
   await technical('Queues')
   await olga.getByRole('heading', { name: 'No queues yet' }).waitFor()
   await olga.getByRole('button', { name: 'New queue' }).click()
-  await box.getByLabel('Name').fill('Warehouse')
+  await box.getByRole('textbox', { name: /^Name/ }).fill('Warehouse')
   await box.getByLabel('URL').fill(`nats://127.0.0.1:${deaf.address().port}`)
   await box.getByLabel('Username').fill('scrip')
   await box.getByLabel('Password or token').fill('nobody-sees-this')

@@ -69,7 +69,7 @@ await test(async () => {
   await sam.getByText('This code is assigned to Elif Saddle.').waitFor()
   await examine(sam, 'try: of a holder')
   await sam.getByRole('button', { name: 'Check for this customer' }).click()
-  await sam.getByRole('heading', { name: 'The code holds only in these branches: Harbour' }).waitFor()
+  await sam.getByRole('heading', { name: 'This code is only valid at these stores: Harbour' }).waitFor()
   await sam.getByRole('button', { name: 'Assign this code' }).waitFor()
   await sam.getByText('“be our guest”').waitFor() // and not the one that is for points
   await examine(sam, 'try: elsewhere')
