@@ -92,7 +92,7 @@ await test(async () => {
   await olga.keyboard.press('Control+k')
   const box = await opened(olga)
   await box.getByRole('combobox').fill('ride dc28 36ex')
-  await box.getByText(/^Code not found/).waitFor()
+  await box.getByText(/^No matching code/).waitFor()
   await box.getByRole('combobox').fill('ride dc28 36ek')
   await box.getByRole('option', { name: /RIDE-DC28-36EK/ }).waitFor()
   for (const page of ['codes', `campaigns/${made.id}?tab=codes`]) {

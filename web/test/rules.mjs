@@ -44,7 +44,7 @@ await test(async () => {
   await olga.keyboard.press('Escape')
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByRole('heading', { name: 'Big orders of regulars' }).waitFor()
-  await olga.getByRole('button', { name: 'Test on recent redemptions' }).click()
+  await olga.getByRole('button', { name: 'Run test' }).click()
   await olga.getByText(/of the last \d+ redemptions would pass/).waitFor()
   await examine(olga, 'rule')
   const id = new URL(olga.url()).pathname.split('/').pop()

@@ -148,6 +148,7 @@ await test(async () => {
   await sam.getByRole('dialog').getByRole('button', { name: 'Roll back' }).click()
   await sam.getByRole('heading', { name: /^Rolled back/ }).waitFor()
   await sam.getByText('sent twice').waitFor()
+  await sam.getByRole('term').filter({ hasText: 'Redemption ID' }).waitFor()
   await examine(sam, 'redemption')
   await sam.goto(`${address}/console/orders/${redemptions[0].order.id}`)
   await sam.locator('.sums').filter({ hasText: /Amount rolled back\+.*Total after rollback/ }).waitFor()

@@ -26,7 +26,7 @@ export const en = {
   what: (column: string) => `What does “${column}” contain?`,
   limit: (column: string) => `What usage limit applies when “${column}” is blank?`,
   remarks: (column: string) => `Scrip doesn’t interpret the comments in “${column}”. How should codes with a comment be imported?`,
-  more: 'More options',
+  more: 'Something else',
   whatIs: (cell: string, column: string) => `What is ${cell} in “${column}”?`,
   worths: { gift_balance: 'Gift card balance', loyalty_balance: 'Loyalty points', amount_off: 'Amount off order', percent_off: 'Percentage off order', nothing: 'Something else' } as Record<string, string>,
   pins: {
@@ -98,7 +98,7 @@ export const de: typeof en = {
   what: (column) => `Was enthält „${column}“?`,
   limit: (column) => `Welches Einlöselimit gilt, wenn „${column}“ leer ist?`,
   remarks: (column) => `Scrip wertet die Bemerkungen in „${column}“ nicht aus. Wie sollen Codes mit Bemerkung importiert werden?`,
-  more: 'Weitere Optionen',
+  more: 'Etwas anderes',
   whatIs: (cell, column) => `Was ist ${cell} in „${column}“?`,
   worths: { gift_balance: 'Geschenkkartenguthaben', loyalty_balance: 'Treuepunkte', amount_off: 'Rabattbetrag', percent_off: 'Rabatt in Prozent', nothing: 'Etwas anderes' },
   pins: {

@@ -197,8 +197,9 @@ export const en = {
     inItsPlace: 'Replacement redemption',
     rollBackDone: 'Rolled back',
     redeemedOn: (what: string) => `Redeemed: ${what}`,
-    noCode: 'Automatic discount',
+    noCode: 'No code',
     requestId: 'Request ID',
+    redemptionId: 'Redemption ID',
     why: 'Reason',
   },
 }
@@ -396,8 +397,9 @@ export const de: typeof en = {
     inItsPlace: 'Neue Einlösung',
     rollBackDone: 'Zurückgenommen',
     redeemedOn: (what) => `Eingelöst: ${what}`,
-    noCode: 'Automatischer Rabatt',
+    noCode: 'Ohne Code',
     requestId: 'Anfrage-ID',
+    redemptionId: 'Einlösungs-ID',
     why: 'Grund',
   },
 }

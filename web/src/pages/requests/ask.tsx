@@ -37,7 +37,7 @@ export default function AskForRelease({ refused, kept, readAnew }: { refused: Re
   const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
     .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // her own change and start go together
   if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
-  if (ask.data) return ask.data.waits === undefined ? <Note tone="ok">{t.u.saved}</Note> : <Asked request={list?.data.find((r) => r.id === ask.data.waits)} />
+  if (ask.data) return ask.data.waits === undefined ? <Note tone="ok">{t.worked}</Note> : <Asked request={list?.data.find((r) => r.id === ask.data.waits)} />
   const card = /\/v1\/vouchers\/([^/?]+)/.exec(url)?.[1]
   const send = () => check() && ask.mutate(reason)
   return (

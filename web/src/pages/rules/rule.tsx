@@ -151,7 +151,7 @@ function TryIt({ id, lines }: { id: string; lines: Line[] | undefined }) {
   const test = useMutation(rules.test(id))
   return (
     <Section title={t.r.tryIt}>
-      <div className="pad"><Button variant="default" loading={test.isPending} disabled={Boolean(read && 'wrong' in read)} onClick={() => test.mutate(read && 'rules' in read ? read.rules : undefined)}>{t.tryIt}</Button></div>
+      <div className="pad"><Button variant="default" loading={test.isPending} disabled={Boolean(read && 'wrong' in read)} onClick={() => test.mutate(read && 'rules' in read ? read.rules : undefined)}>{t.r.runTest}</Button></div>
       {test.error && <Failed error={test.error} />}
       {test.data && <p role="status">{test.data.total ? t.r.tried(f.count(test.data.passed), f.count(test.data.total)) : t.r.triedNone}</p>}
     </Section>

@@ -76,7 +76,7 @@ function Live() {
       </PageHead>
       <div className="filters">
         <FirstDay />
-        {types.length > 1 && <Select label={t.u.eventType} data={types} value={type || null} onChange={(next) => setType(next ?? '')} placeholder={t.auditAll} clearable clearButtonProps={{ 'aria-label': t.desk.clear }} />}
+        {types.length > 1 && <Select label={t.u.eventType} data={types} value={type || null} onChange={(next) => setType(next ?? '')} placeholder={t.w.every} clearable clearButtonProps={{ 'aria-label': t.desk.clear }} />}
       </div>
       {shown.length === 0 ? <Blank title={t.u.eventsNone}><p>{t.u.eventsNoneHelp}</p></Blank> : <ul className="life">{shown.map((e) => <Row key={e.cursor} event={e} />)}</ul>}
       <Section title={t.u.forPrograms}>

@@ -55,7 +55,7 @@ export function Redemption() {
           {r.reason && <div><dt>{t.desk.reason}</dt><dd>{reason(r.reason)}</dd></div>}
           {back && r.redemption && <div><dt>{t.desk.redemption}</dt><dd><Link to="/redemptions/$id" params={{ id: r.redemption }}>{t.desk.details}</Link></dd></div>}
           {r.replaced_by && <div><dt>{t.desk.sinceChange}</dt><dd><Link to="/redemptions/$id" params={{ id: r.replaced_by }}>{t.desk.inItsPlace}</Link></dd></div>}
-          <div><dt>{t.desk.number}</dt><dd className="mono">{r.id}</dd></div>
+          <div><dt>{t.desk.redemptionId}</dt><dd className="mono">{r.id}</dd></div>
         </dl>
       </Section>
       {!back && !r.replaced_by && <GivenBack order={r.order?.id} codes={r.voucher ? [r.voucher.id] : []} of={r.id} />}
