@@ -336,7 +336,7 @@ func TestACertificateOfAnotherAuthorityIsExplained(t *testing.T) {
 	f := open(t, "c", "f", TCPConfig{Certificates: theirs.node("f", "c", "f"), Peers: map[string]string{"a": a.Address()}})
 	for range 3 {
 		_, err := f.Stream(context.Background(), "a", Frame{}, nil)
-		if err == nil || !strings.Contains(err.Error(), "for scrip://c/a, is not signed by the CA in --cluster-ca, "+filepath.Join(theirs.dir, "ca.crt")) {
+		if err == nil || !strings.Contains(err.Error(), "for scrip://c/a is not signed by the CA in --cluster-ca, "+filepath.Join(theirs.dir, "ca.crt")) {
 			t.Errorf("the caller reads %v", err)
 		}
 	}
