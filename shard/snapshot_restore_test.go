@@ -69,16 +69,16 @@ func TestRestoreRefuses(t *testing.T) {
 		l := findWithoutExtra(s)
 		l.setUse(l.use() | useMask)
 	})
-	f("place of a record", func(s *Shard, _ *CodeView) { binary.LittleEndian.PutUint64(s.journal.at(3)[8:], 4) })
-	f("place of a record", func(s *Shard, c *CodeView) {
+	f("record offset", func(s *Shard, _ *CodeView) { binary.LittleEndian.PutUint64(s.journal.at(3)[8:], 4) })
+	f("record offset", func(s *Shard, c *CodeView) {
 		s.journal.at(c.IssueSeq)[16]++ // the per-slot sequence of its id
 	})
-	f("place of a record", func(s *Shard, _ *CodeView) { s.journal.at(1)[5] = 99 })
-	f("place of a record", func(s *Shard, _ *CodeView) {
+	f("record offset", func(s *Shard, _ *CodeView) { s.journal.at(1)[5] = 99 })
+	f("record offset", func(s *Shard, _ *CodeView) {
 		binary.LittleEndian.PutUint64(s.journal.at(2)[24:], uint64(stampMax)+1)
 	})
 	f("slot of a record", func(s *Shard, _ *CodeView) { s.journal.at(1)[23] = 0xff })
-	f("place of a record", func(s *Shard, _ *CodeView) {
+	f("record offset", func(s *Shard, _ *CodeView) {
 		for seq := uint64(1); ; seq++ {
 			if rec := s.journal.at(seq); rec.kind() == KindOrder {
 				rec[len(rec)-1] = 0xff // the slot of its last redemption
