@@ -146,26 +146,14 @@ func (w *workshop) run(t *testing.T, s snippet) {
 	}
 }
 
-// compile builds a program in a module of its own that uses this one. It needs
-// exactly the versions that this module needs, so nothing is fetched.
+// compile builds a program in a module of its own. A workspace connects it to this module, so it
+// reuses the build cache and fetches nothing.
 func (w *workshop) compile(t *testing.T, s snippet) string {
 	t.Helper()
-	mod, err := os.ReadFile(filepath.Join(w.root, "go.mod"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	sum, err := os.ReadFile(filepath.Join(w.root, "go.sum"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	const module = "github.com/scrip-engine/scrip"
-	text := strings.Replace(string(mod), "module "+module, "module snippet", 1)
-	text += "\nrequire " + module + " v0.0.0\n\nreplace " + module + " => " + w.root + "\n"
-	w.write(t, s.name+"/go.mod", text)
-	w.write(t, s.name+"/go.sum", string(sum))
 	w.write(t, s.name+"/main.go", s.text)
-	w.command(t, "env", "CGO_ENABLED=0", "GOFLAGS=-mod=mod", "GOPROXY=off",
-		"go", "build", "-C", s.name, "-trimpath", "-buildvcs=false", "-o", "program", ".")
+	w.command(t, "go", "-C", s.name, "mod", "init", "snippet")
+	w.command(t, "go", "-C", s.name, "work", "init", ".", w.root)
+	w.command(t, "env", "GOPROXY=off", "go", "-C", s.name, "build", "-buildvcs=false", "-o", "program", ".")
 	return "./" + s.name + "/program"
 }
 

@@ -8,11 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
-	"time"
 )
-
-// sdkMax ends the SDK's tests when they hang; they take a few seconds.
-const sdkMax = 2 * time.Minute
 
 // Without this an integrator who changes nothing but the address meets a field,
 // a status or a key that the SDK does not expect (B1), or a message that our own
@@ -36,7 +32,7 @@ func runNode(t *testing.T, dir string, flags []string, pattern string, env ...st
 	for _, script := range scripts {
 		flags = append(flags, filepath.Base(script))
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), sdkMax)
+	ctx, cancel := context.WithTimeout(t.Context(), waitMax)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "node", flags...)
 	cmd.Dir = dir

@@ -68,6 +68,8 @@ func TestGoClient(t *testing.T) {
 		{"loyalty", tellLoyalty},
 		{"orders", tellOrders},
 		{"gift cards that are sold", tellSoldCards},
+		{"reversal of a used reward", cancelAfterRewardWasUsed},
+		{"refund onto a cancelled card", refundOntoCanceledCard},
 		{"cards with a PIN", tellPINs},
 		{"history of another system", tellHistory},
 		{"automations", tellAutomations},

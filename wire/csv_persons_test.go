@@ -43,7 +43,7 @@ func TestPersonsBesideCodes(t *testing.T) {
 	f("Card number,Balance,Customer email\nA-1,12.50,ann@shop.example\n", euros(), left)
 	f("Card number,Balance,Customer email\nA-1,,ann@shop.example\nA-2,12.50,\n", euros(), "Balance is empty")
 	f("Code,Discount,Sender email\nA-1,10%,ann@shop.example\n", euros(), left)
-	f("Code,Discount,Email sent\nA-1,10%,yes\n", euros(), "under Email sent may be")
+	f("Code,Discount,Email sent\nA-1,10%,yes\n", euros(), "column Email sent may contain")
 	f("Card number,Balance,Customer\nA-1,12.50,Ann\n", euros(), "--drop 'Customer'")
 	dropped := euros()
 	dropped.Drop = []string{"Customer email"}

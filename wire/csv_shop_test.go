@@ -15,7 +15,7 @@ func TestCodesAreStoredAsTheyAreTyped(t *testing.T) {
 	if got != want {
 		t.Errorf("got %s\nwant %s", got, want)
 	}
-	for cell, want := range map[string]string{"10012345.0": "without .0", "TEA&amp;CUP": "which contains HTML", "<b>A-1</b>": "which contains HTML", "A&B": `"A&B"`, "1.0": `"1.0"`, "<3": `"<3"`} {
+	for cell, want := range map[string]string{"10012345.0": "remove the .0", "TEA&amp;CUP": "which contains HTML", "<b>A-1</b>": "which contains HTML", "A&B": `"A&B"`, "1.0": `"1.0"`, "<3": `"<3"`} {
 		if got := understood(t, "code,discount\n"+cell+",10%\n", euros(), code); !strings.Contains(got, want) {
 			t.Errorf("%s: %s, want %s", cell, got, want)
 		}

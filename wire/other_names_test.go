@@ -138,7 +138,7 @@ func TestWhatNarrowsAnExportIsNotIgnored(t *testing.T) {
 	refused(t, create, `{"exported_object":"voucher","filters":{"code":{"conditions":{"$is":["A"]}}}}`, "filters", KeyInvalidPayload, `did you mean "parameters.filters"?`)
 	refused(t, create, `{"exported_object":"voucher","fields":["code"]}`, "fields", KeyInvalidPayload, `did you mean "parameters.fields"?`)
 	refused(t, create, `{"exported_object":"voucher","parameters":{"campaign":"Spring"}}`, "parameters.campaign", KeyInvalidPayload, `did you mean "campaign_id"?`)
-	refused(t, create, `{"exported_object":"order","parameters":{"status":"PAID"}}`, "parameters.status", KeyInvalidPayload, "valid values: order, fields, filters, campaign_id")
+	refused(t, create, `{"exported_object":"order","parameters":{"status":"PAID"}}`, "parameters.status", KeyInvalidPayload, "valid fields: order, fields, filters, campaign_id")
 	if err := create([]byte(`{"exported_object":"voucher","parameters":{"order":"code"},"id":"exp_1","object":"export","status":"DONE","result":{"url":"x"},"channel":"API","user_id":null}`)); err != nil {
 		t.Error(err)
 	}

@@ -112,9 +112,9 @@ func TestUnknownSettingsOfAProjectAreRefused(t *testing.T) {
 		t.Helper()
 		refused(t, into[ProjectUpdate], body, at, KeyNotSupported, want)
 	}
-	f(`{"stacking_rules":{"total_discount_percent_limit":50}}`, "stacking_rules.total_discount_percent_limit", "valid values: redeemables_limit, ")
+	f(`{"stacking_rules":{"total_discount_percent_limit":50}}`, "stacking_rules.total_discount_percent_limit", "valid fields: redeemables_limit, ")
 	f(`{"stacking_rules":{"applicable_redeemables_category_limits":{"a":1}}}`, "stacking_rules.applicable_redeemables_category_limits", "is not a setting")
-	f(`{"round_to":5}`, "round_to", "valid values: email_identity, ")
+	f(`{"round_to":5}`, "round_to", "valid fields: email_identity, ")
 	f(`{"public_keys":{"captcha":true}}`, "public_keys.captcha", "is not a setting")
 	shown, err := json.Marshal(&Project{ID: "proj_1", Name: "Shop", Currency: "EUR", EmailIdentity: "address", IdempotencySource: "order", TimeZone: "UTC",
 		StackingRules: DefaultStackingRules(), CreatedAt: 1, UpdatedAt: 2, Object: "project"})
