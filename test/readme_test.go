@@ -146,14 +146,13 @@ func (w *workshop) run(t *testing.T, s snippet) {
 	}
 }
 
-// compile builds a program in a module of its own. A workspace connects it to this module, so it
-// reuses the build cache and fetches nothing.
+// compile builds a program with this module's dependencies and build cache. Its source is outside
+// the module, so it cannot import internal packages.
 func (w *workshop) compile(t *testing.T, s snippet) string {
 	t.Helper()
 	w.write(t, s.name+"/main.go", s.text)
-	w.command(t, "go", "-C", s.name, "mod", "init", "snippet")
-	w.command(t, "go", "-C", s.name, "work", "init", ".", w.root)
-	w.command(t, "env", "GOPROXY=off", "go", "-C", s.name, "build", "-buildvcs=false", "-o", "program", ".")
+	dir := filepath.Join(w.dir, s.name)
+	w.command(t, "env", "GOPROXY=off", "go", "-C", w.root, "build", "-o", filepath.Join(dir, "program"), filepath.Join(dir, "main.go"))
 	return "./" + s.name + "/program"
 }
 
