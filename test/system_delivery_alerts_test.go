@@ -1,0 +1,80 @@
+//go:build system
+
+package test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	natsserver "github.com/nats-io/nats-server/v2/server"
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+	"github.com/scrip-engine/scrip/internal/dev/mailtest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// monitored starts a server that Prometheus scrapes.
+func monitored(t *testing.T, flags ...string) (*surface, *shift) {
+	server := start(t, t.TempDir(), flags...)
+	monitor := newShift(t)
+	monitor.ports["127.0.0.1:9101"] = strings.TrimPrefix(server.opsURL, "http://")
+	monitor.watch("n1")
+	return &surface{T: t, ctx: t.Context(), c: server.client(), url: server.url, raw: &http.Client{Transport: server.transport(), Timeout: waitMax}}, monitor
+}
+
+func TestSystemQueueFaultsFireAlerts(t *testing.T) {
+	t.Parallel()
+	s, monitor := monitored(t, "--webhook-networks", "127.0.0.0/8")
+	broker, err := natsserver.NewServer(&natsserver.Options{Host: "127.0.0.1", Port: natsserver.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoLog: true, NoSigs: true})
+	s.ok(err)
+	broker.Start()
+	defer broker.Shutdown()
+	if !broker.ReadyForConnections(waitMax) {
+		t.Fatal("NATS did not start")
+	}
+	conn, err := nats.Connect(broker.ClientURL())
+	s.ok(err)
+	defer conn.Close()
+	js, err := jetstream.New(conn)
+	s.ok(err)
+	_, err = js.CreateStream(s.ctx, jetstream.StreamConfig{Name: "EVENTS", Subjects: []string{"scrip.>"}, MaxMsgSize: 16})
+	s.ok(err)
+	_, err = js.CreateStream(s.ctx, jetstream.StreamConfig{Name: "COMMANDS", Subjects: []string{"commands"}, MaxMsgs: 1})
+	s.ok(err)
+	project, err := s.c.Project(s.ctx)
+	s.ok(err)
+	for _, kind := range []string{"/sinks", "/sources"} {
+		s.post("/management/v1/projects/"+project.ID+kind, `{"address":"`+broker.ClientURL()+`"}`)
+	}
+
+	s.voucher("TOO-LARGE", func(*wire.VoucherCreate) {})
+	monitor.fires("ScripSinkRejected")
+	// The stream retains one message, so a burst outruns the source.
+	monitor.firesWhile(func() {
+		for range 20 {
+			s.ok(conn.Publish("commands", []byte(`{"id":"1","type":"order.put","body":{"source_id":"1","amount":1}}`)))
+		}
+	}, "ScripSourceGap")
+	broker.Shutdown()
+	s.voucher("UNSENT", func(*wire.VoucherCreate) {})
+	monitor.fires("ScripSinkFailing", "ScripSourceFailing")
+}
+
+func TestSystemEmailFaultsFireAlerts(t *testing.T) {
+	t.Parallel()
+	smtp := mailtest.Start(t, nil)
+	s, monitor := monitored(t, "--mail-server", smtp.Addr, "--mail-from", "shop@shop.example", "--mail-tls", "none", "--public-url", publicAddress)
+	s.post("/v1/campaigns", `{"name":"cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":0}}}`)
+	s.post("/v1/products", `{"source_id":"card","gift_card":{"campaign":"cards","min_amount":1000,"max_amount":5000}}`)
+	for i, c := range []struct{ reply, alert string }{
+		{"550 5.1.1 User unknown", "ScripEmailUndelivered"},
+		{"554 5.7.1 Relay access denied", "ScripEmailFailing"},
+	} {
+		smtp.Answer("RCPT", c.reply)
+		s.post("/v1/orders", fmt.Sprintf(`{"source_id":"order-%d","status":"PAID","customer":{"source_id":"bob"},"items":[{"source_id":"card","quantity":1,"price":5000,
+			"metadata":{"gift_card":{"email":"ann@customer.example"}}}]}`, i))
+		monitor.fires(c.alert)
+	}
+}
