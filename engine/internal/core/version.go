@@ -2,6 +2,7 @@ package core
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/raftstore"
@@ -26,6 +27,18 @@ func (e *Core) VersionFor(ctx context.Context, need uint32) error {
 		}
 	}
 	return nil
+}
+
+// HasVersion is VersionFor for callers that have a fallback: it reports false, not an error, while
+// older nodes remain.
+func (e *Core) HasVersion(ctx context.Context, c *Call, need uint32) (bool, error) {
+	switch err := e.VersionFor(ctx, need); {
+	case errors.Is(err, ErrOlderNodes):
+		return false, nil
+	case err != nil:
+		return false, Replication(c, err)
+	}
+	return true, nil
 }
 
 // Grouped is a group of the log, whatever it answers with.

@@ -2,7 +2,6 @@ package offers
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -17,11 +16,8 @@ func (e *Offers) publishBeyond(ctx context.Context, c *core.Call, p *catalog.Pro
 	if entry.Status != wire.BeyondOpen {
 		return nil
 	}
-	switch err := e.core.VersionFor(ctx, catalog.Format4); {
-	case errors.Is(err, core.ErrOlderNodes):
-		return nil // v1.2.0 cannot render the event; the entry is still listed, logged and counted
-	case err != nil:
-		return core.Replication(c, err)
+	if active, err := e.core.HasVersion(ctx, c, catalog.Format4); !active {
+		return err // v1.2.0 cannot render the event; the entry is still listed, logged and counted
 	}
 	own := core.OwnCall(p.Ordinal)
 	message := e.core.OwnMessage(p.Ordinal, fmt.Sprintf("%s %s %d", wire.EventSoldBeyondLimit, entry.ID, entry.Amount))

@@ -57,7 +57,7 @@ func TestAnswersSayWhatStandsAgainstACode(t *testing.T) {
 	says("switched on in a campaign that is off", on.Notices, "The campaign ended at", "The campaign is disabled")
 	on, err = w.Offers.SetVoucherEnabled(t.Context(), w.Call, "OLD", true)
 	w.OK(err)
-	says("switched on after its end", on.Notices, "The code expired at")
+	says("enabled after it expired", on.Notices, "The code expired at")
 	says("a later end", update("OLD", `{"expiration_date":null}`))
 	w.Redeem("OLD", `,"order":{"amount":1000}`)
 	const taken = "The code was redeemed once and can be redeemed only once"

@@ -58,13 +58,7 @@ func NetCredit(rec *shard.Record) int64 {
 
 // RecordsDebt reports whether every node can store debt.
 func (e *Offers) RecordsDebt(ctx context.Context, c *core.Call) (bool, error) {
-	switch err := e.core.VersionFor(ctx, catalog.Format4); {
-	case errors.Is(err, core.ErrOlderNodes):
-		return false, nil
-	case err != nil:
-		return false, core.Replication(c, err)
-	}
-	return true, nil
+	return e.core.HasVersion(ctx, c, catalog.Format4)
 }
 
 // RepayFrom settles a card's debt from another card of the same holder and campaign. It is

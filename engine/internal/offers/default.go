@@ -2,7 +2,6 @@ package offers
 
 import (
 	"context"
-	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -39,12 +38,10 @@ func (e *Offers) NewProject(ctx context.Context, p *catalog.CreateProject) error
 	if err != nil {
 		return err
 	}
-	switch err := e.core.VersionFor(ctx, catalog.Format4); {
-	case err == nil:
+	active, err := e.core.HasVersion(ctx, &core.Call{}, catalog.Format4)
+	if active {
 		p.Evaluation = wire.Evaluation3
 		p.QuestionsStop = true
-	case !errors.Is(err, core.ErrOlderNodes):
-		return core.Replication(&core.Call{}, err)
 	}
-	return nil
+	return err
 }

@@ -327,7 +327,7 @@ func (x *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, err
 	for i := range x.was {
 		one := shard.Rollback{Redemption: x.was[i].rec.ID, Project: x.p.Ordinal, Amount: shard.RollbackAll,
 			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
-		if _, err := lookBack(x.g, &one); err != nil {
+		if err := lookBack(x.g, &one); err != nil {
 			return nil, HistoryError(c, err)
 		}
 		out.Was = append(out.Was, one)

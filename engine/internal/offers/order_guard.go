@@ -21,11 +21,8 @@ var errConflict = errors.New("order modified concurrently")
 
 // orderGuard returns shard.FlagOrderGuard, or zero while some node would ignore the flag.
 func (e *Offers) orderGuard(ctx context.Context, c *core.Call) (uint16, error) {
-	switch err := e.core.VersionFor(ctx, catalog.Format4); {
-	case errors.Is(err, core.ErrOlderNodes):
-		return 0, nil
-	case err != nil:
-		return 0, core.Replication(c, err)
+	if active, err := e.core.HasVersion(ctx, c, catalog.Format4); !active {
+		return 0, err
 	}
 	return shard.FlagOrderGuard, nil
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// When a running campaign needs somebody. docs/guides/campaigns.md says the same in words.
+// Thresholds at which a running campaign needs attention; see docs/guides/campaigns.md.
 const (
 	minuteMillis = int64(60_000)
 	// paceMillis is the time whose pace is taken to go on: a week has each weekday once.

@@ -237,7 +237,7 @@ func (r *GoodsReturn) lookBack(q *shard.Reversal, amounts []int64) error {
 	}
 	for i := range r.Sold.children {
 		one := shard.Rollback{Redemption: r.Sold.children[i].ID, Project: q.Project, Amount: amounts[i]}
-		if _, err := lookBack(r.G, &one); err != nil {
+		if err := lookBack(r.G, &one); err != nil {
 			return HistoryError(r.C, err)
 		}
 		q.Children = append(q.Children, one)

@@ -192,36 +192,33 @@ func (e *Offers) proposeRollback(ctx context.Context, c *core.Call, g *core.Shar
 	if rec.Kind == shard.KindOrder {
 		return e.proposeOrderRollback(ctx, c, g, id, rec, q, seen)
 	}
-	if _, err := lookBack(g, q); err != nil {
+	if err := lookBack(g, q); err != nil {
 		return shard.Reply{}, HistoryError(c, err)
 	}
 	return e.proposeReversal(ctx, c, g, reversal{kind: shard.KindRollback, id: id, redemption: q.Redemption, seen: seen, body: shard.AppendRollback(nil, q)})
 }
 
-// lookBack brings along what the history has of a redemption, and its newest rollback
-// wherever that is. seen is how far the journal had come when the look began. An archived
-// id that the history does not know is nobody's: the shard is told so by a redemption of
-// no project.
-func lookBack(g *core.ShardGroup, q *shard.Rollback) (seen uint64, err error) {
-	seen = g.State.LastSeq()
+// lookBack attaches an archived redemption and its newest rollback to q. An ID that is missing from
+// the archive gets a record without a project, which the shard treats as not found.
+func lookBack(g *core.ShardGroup, q *shard.Rollback) error {
 	q.Archived, q.Back = nil, nil
 	if !g.State.IsArchived(q.Redemption) {
-		return seen, nil
+		return nil
 	}
 	var red, back shard.Record
 	ok, err := archivedEvent(g, q.Redemption, &red)
 	if err != nil {
-		return seen, err
+		return err
 	}
 	if !ok || red.Kind != shard.KindRedeem {
 		q.Archived = shard.AppendArchived(nil, &shard.Record{Kind: shard.KindRedeem, ID: q.Redemption})
-		return seen, nil
+		return nil
 	}
 	q.Archived = shard.AppendArchived(nil, &red)
 	if ok, err = NewestRollback(g, &red, &back); ok {
 		q.Back = shard.AppendArchived(nil, &back)
 	}
-	return seen, err
+	return err
 }
 
 // rollbackRefused says why nothing was given back; goods: they were to come back.

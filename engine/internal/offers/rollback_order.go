@@ -24,7 +24,7 @@ func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core
 	}
 	for _, child := range shard.Children(nil, order) {
 		one := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
-		if _, err := lookBack(g, &one); err != nil {
+		if err := lookBack(g, &one); err != nil {
 			return shard.Reply{}, HistoryError(c, err)
 		}
 		q.Children = append(q.Children, one)
