@@ -157,7 +157,7 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 			if typeName == "ExportCreate" && slices.Contains(exportShown, name) || asksNothing(value) {
 				return nil
 			}
-			return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to reduce the amount; valid fields: %s", strings.Join(known, ", "))
+			return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to filter the export; valid fields: %s", strings.Join(known, ", "))
 		}
 	}
 	beside, closed := shownBeside[typeName]
