@@ -2,10 +2,12 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/messages"
 )
 
 // orderDigitsMax is the longest zero-padded order number that is compared.
@@ -26,7 +28,11 @@ func (r *reconciliation) warnOfDuplicates(ctx context.Context, e *engine.Engine)
 		case repeated:
 			row.Warning = fmt.Sprintf("equal to line %d", first)
 		case row.Kind == kindRedemption:
-			if stored := paddedOrder(ctx, e, &row.use); stored != "" {
+			stored, err := paddedOrder(ctx, e, &row.use)
+			if err != nil {
+				return fmt.Errorf("line %d: check for a duplicate order: %w", row.Line, err)
+			}
+			if stored != "" {
 				row.Warning = fmt.Sprintf("differs from the redeemed order %s only by leading zeros", stored)
 			}
 		}
@@ -36,9 +42,9 @@ func (r *reconciliation) warnOfDuplicates(ctx context.Context, e *engine.Engine)
 
 // paddedOrder returns an order that has redeemed the code and whose number differs only by leading
 // zeros, which spreadsheets drop. It returns "" if there is none.
-func paddedOrder(ctx context.Context, e *engine.Engine, use *engine.KnownRedemption) string {
+func paddedOrder(ctx context.Context, e *engine.Engine, use *engine.KnownRedemption) (string, error) {
 	if use.Order == "" || strings.Trim(use.Order, "0123456789") != "" {
-		return ""
+		return "", nil
 	}
 	for number := strings.TrimLeft(use.Order, "0"); len(number) <= orderDigitsMax; number = "0" + number {
 		if number == use.Order {
@@ -46,9 +52,13 @@ func paddedOrder(ctx context.Context, e *engine.Engine, use *engine.KnownRedempt
 		}
 		// A refund of nothing is a lookup: it fails unless the redemption exists.
 		probe := engine.KnownRedemption{Project: use.Project, Code: use.Code, Order: number, BackOnly: true}
-		if exists, err := e.Reconcile(ctx, &probe, false); err == nil && exists {
-			return number
+		exists, err := e.Reconcile(ctx, &probe, false)
+		if err != nil && !errors.Is(err, messages.ErrUnknownRedemption) {
+			return "", err
+		}
+		if exists {
+			return number, nil
 		}
 	}
-	return ""
+	return "", nil
 }

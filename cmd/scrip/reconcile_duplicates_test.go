@@ -1,9 +1,13 @@
 package main
 
 import (
+	"errors"
+	"log/slog"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/engine"
 )
 
 func TestReconcileWarnsOfDuplicatesBeforeConsent(t *testing.T) {
@@ -24,5 +28,19 @@ func TestReconcileWarnsOfDuplicatesBeforeConsent(t *testing.T) {
 		"type,order_id,code,order_total,amount\n,123,GIFT,3000,3000\nrefund,123,GIFT,,500\nrefund,123,GIFT,,500\n,777,GIFT,1000,1000\n"))
 	if strings.Count(r.out, `"warning"`) != 2 || !strings.Contains(r.out, "line 3") || !strings.Contains(r.out, "00777") {
 		t.Errorf("want warnings for lines 4 and 5: %v", r)
+	}
+}
+
+func TestDuplicateCheckReturnsLookupErrors(t *testing.T) {
+	t.Parallel()
+	e, err := engine.Open(engine.Config{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer e.Close()
+	list := listed(t, "order_id,code,amount\n777,ABSENT,100\n")
+	list.all[0].State = stateMissing
+	if err := list.warnOfDuplicates(t.Context(), e); !errors.Is(err, engine.ErrNoCode) {
+		t.Errorf("got %v, want %v", err, engine.ErrNoCode)
 	}
 }

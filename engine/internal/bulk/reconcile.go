@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -121,7 +122,7 @@ func (e *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (t
 	case k.RolledBack && (k.BackOnly || k.Key == ""):
 		return true, nil // neither was the code used, nor has it to be given back. A key must not redeem any more
 	case k.BackOnly:
-		return false, fmt.Errorf("%d were refunded from an unknown redemption: add the redemption to the file", k.GivenBack)
+		return false, fmt.Errorf("%d were refunded from an %w: add the redemption to the file", k.GivenBack, messages.ErrUnknownRedemption)
 	}
 	if err := e.isAnother(ctx, c, k, v.Code); err != nil {
 		return false, err

@@ -1,0 +1,3 @@
+// Package messages holds text that several public packages share. It is internal because the value
+// of an exported constant is part of the API and cannot be reworded.
+package messages
