@@ -26,6 +26,7 @@ func (l *Language) keepWhatFits(english *File) {
 	}
 	renameKeys(l.Shoppers, english.Shoppers)
 	renameKeys(l.Server, english.Server)
+	inheritSplitKeys(l.Console, english.Console)
 	keep(l, "shoppers", l.Shoppers, english.Shoppers, l.textFits)
 	keep(l, "mails", l.Mails, english.Mails, l.mailFits)
 	keep(l, "customer", l.Customer, english.Customer, l.fits)

@@ -38,3 +38,27 @@ func renameKeys[T any](translations, english map[string]T) {
 		delete(translations, key)
 	}
 }
+
+// inheritSplitKeys gives console keys that were split off a released key the translation of that
+// key, unless the file has their own.
+func inheritSplitKeys(console, english Words) {
+	desk, _ := console["desk"].(Words)
+	for _, split := range []struct {
+		section, key string
+		inherited    any
+	}{
+		{"desk", "redemptionId", desk["number"]},
+		{"r", "runTest", console["tryIt"]},
+	} {
+		known, _ := english[split.section].(Words)
+		if split.inherited == nil || known[split.key] == nil {
+			continue
+		}
+		if console[split.section] == nil {
+			console[split.section] = Words{}
+		}
+		if section, ok := console[split.section].(Words); ok && section[split.key] == nil {
+			section[split.key] = split.inherited
+		}
+	}
+}
