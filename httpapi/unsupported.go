@@ -49,7 +49,7 @@ func notFound(x *exchange) error {
 // notServed says that Voucherify has the path and Scrip has not, which is more than not_found
 // says.
 func notServed(path string) *wire.Error {
-	e := refuse(wire.KeyNotSupported, "This server does not serve "+path+"; see docs/reference/voucherify.md for supported endpoints")
+	e := refuse(wire.KeyNotSupported, "This server does not serve "+path+"; see /docs for all endpoints. Coupons and gift cards are under /v1/vouchers")
 	e.Code = fasthttp.StatusNotFound
 	return e
 }

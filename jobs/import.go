@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -165,7 +166,7 @@ var lineBefore = regexp.MustCompile(`^line \d+: `)
 
 func (w *work) fail(r Reject) error {
 	if w.file != nil && slices.Contains(w.file.There, r.Row) {
-		r.Reason, r.Details = wire.KeyDuplicateFound, lineBefore.FindString(r.Details)+ThereAlready
+		r.Reason, r.Details = wire.KeyDuplicateFound, lineBefore.FindString(r.Details)+messages.CodeExists
 	}
 	fresh, err := w.rejects.add(r)
 	if fresh {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/internal/origin"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -45,7 +46,7 @@ func (s *source) losing(t *tally) func(item *wire.VoucherImport) []wire.ImportLo
 			}
 		}
 		if item != nil && t.losesUsers(item) {
-			all = append(all, wire.ImportLost{Column: wire.UsersColumn, Reason: wire.UsersLost})
+			all = append(all, wire.ImportLost{Column: wire.UsersColumn, Reason: messages.CustomerUsageLost})
 		}
 		return all
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -115,13 +116,10 @@ func (t *tally) add(rec record) error {
 	return nil
 }
 
-// ThereAlready is what is said of a row whose code the project has.
-const ThereAlready = "The code is there already"
-
 // refuse counts a row that would not become a code.
 func (t *tally) refuse(rec *record, code, key, details string) {
 	if t.isThere(rec.row, code, key) {
-		key, details = wire.KeyDuplicateFound, ThereAlready
+		key, details = wire.KeyDuplicateFound, messages.CodeExists
 	}
 	if t.reject(rec, code, key, details); key != wire.KeyDuplicateFound {
 		t.review(rec, details)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -218,9 +219,6 @@ func (w *work) result(err error) *catalog.JobFinish {
 	return f
 }
 
-// MoreMemory is what helps when the memory is full.
-const MoreMemory = "A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget"
-
 // outOfMemory says how far a job came, and how it goes on.
 func outOfMemory(kind string, f *catalog.JobFinish) *failure {
 	then := "restart the job"
@@ -230,7 +228,7 @@ func outOfMemory(kind string, f *catalog.JobFinish) *failure {
 	case wire.AsyncGenerate:
 		then = "generate the rest"
 	}
-	return &failure{wire.KeyCapacity, fmt.Sprintf("The memory is full: %d done, %d remaining. %s. Then %s", f.Created, f.Failed, MoreMemory, then)}
+	return &failure{wire.KeyCapacity, fmt.Sprintf("The memory is full: %d done, %d remaining. %s. Then %s", f.Created, f.Failed, messages.IncreaseMemory, then)}
 }
 
 // finish writes the result, for as long as it takes. The error is ctx's.

@@ -29,7 +29,7 @@ var dryRun = []place{
 // elsewhere the server refuses people and programs alike.
 var elsewhere = []place{
 	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
-	{"../staff/password.go", nil}, {"../engine/internal/offers/refuse.go", nil},
+	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/offers/refuse.go", nil},
 	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Refused", "UntilHelped", "NewError", "tooManyFor", "conflict", "giveUpMail"}},
 	{"../httpapi/*.go", []string{"refuse", "refuseField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}}, {"../mails/text.go", []string{"Errorf"}},
 }

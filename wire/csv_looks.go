@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/messages"
 )
 
 // Rows that become a code, and that somebody should look at before.
@@ -55,7 +57,7 @@ func (row *csvRow) isTargeted() bool {
 // forgetsUsers says of a limit for each customer that it begins anew.
 func forgetsUsers(code *VoucherImport) string {
 	if r := &code.Redemption; r.PerCustomer.Set && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy != nil && len(*r.RedeemedBy) == 0 {
-		return UsersLost
+		return messages.CustomerUsageLost
 	}
 	return ""
 }

@@ -82,9 +82,6 @@ func ShellWord(name string) string { return "'" + strings.ReplaceAll(name, "'", 
 // UsersColumn says who used a code. It is lost only where nobody says it.
 const UsersColumn = "Redeemed By"
 
-// UsersLost is what that means for a code that is limited for each customer.
-const UsersLost = "the list does not say who has used it, so these customers can use it again"
-
 // dropped reports a column that is not read.
 func (u *understanding) dropped(header string) bool {
 	return foldName(header) != foldName(UsersColumn) && u.mayLose(header)

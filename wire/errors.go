@@ -111,7 +111,16 @@ func (e *FieldError) Error() string {
 	if e.Field == "" {
 		return e.Message
 	}
+	if e.Message == errNotInteger.Error() && isMoneyField(e.Field) {
+		return e.Field + " " + e.Message + " in minor units, such as 1250 for 12.50"
+	}
 	return e.Field + " " + e.Message
+}
+
+// isMoneyField reports whether the last segment of a field path names an amount of money.
+func isMoneyField(path string) bool {
+	name := path[strings.LastIndexByte(path, '.')+1:]
+	return strings.Contains(name, "amount") || name == "price" || name == "credits" || strings.HasSuffix(path, "gift.balance")
 }
 
 // Wire returns the body to answer with.

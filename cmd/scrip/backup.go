@@ -17,7 +17,7 @@ type backupCmds struct {
 
 type backupCmd struct {
 	opsConnection
-	To string `required:"" help:"Directory for the backup on the server's machine, or s3://BUCKET/PREFIX; it must not exist." placeholder:"PLACE"`
+	To string `required:"" help:"Directory for the backup on the server's machine, or s3://BUCKET/PREFIX; it must not exist." placeholder:"LOCATION"`
 }
 
 // Run asks the server for a backup while it goes on serving. The directory then

@@ -6,9 +6,9 @@
 //
 // It promises:
 //
-//   - K1 Exit codes tell programs what happened: 0 done, 1 not done, 2 wrong
-//     usage, 3 refused by the rules (the error key is on stderr), 4 not found,
-//     5 not allowed, 6 unknown (ask again with the key that is printed),
+//   - K1 Exit codes tell programs what happened: 0 success, 1 failure, 2 invalid
+//     usage, 3 declined by the rules (the error key is on stderr), 4 not found,
+//     5 not authorized, 6 unknown outcome (retry with the key that is printed),
 //     7 unavailable. exit.go has the one table.
 //   - K2 A setting comes from its flag, else its SCRIP_ variable, else the
 //     configuration file, else its default; `config show --effective` says which.

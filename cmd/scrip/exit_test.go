@@ -93,6 +93,8 @@ func TestUsage(t *testing.T) {
 	f("did you mean scrip import undo?", "undo", "import", "async_1")
 	f("did you mean scrip customers export?", "export", "customers", "--data", t.TempDir())
 	f("did you mean scrip customers import?", "import", "customers", "--data", t.TempDir())
+	f("scrip export voucher", "voucher", "list", "--campaign", "a")
+	f("POST /v1/campaigns", "campaign", "create", "a")
 	f("expected", "redeem")
 	f("unknown flag", "redeem", "X", "--custmer", "a")
 	f("--output", "version", "-o", "xml")
@@ -132,7 +134,7 @@ func TestCapacityWithoutRedemptions(t *testing.T) {
 
 // Without this --help ends like an error, and packagers' scripts fail.
 func TestHelpAndVersion(t *testing.T) {
-	if r := call(t, "--help"); r.code != 0 || !strings.Contains(r.out, "6 unknown (retry with the same key)") {
+	if r := call(t, "--help"); r.code != 0 || !strings.Contains(r.out, "6 unknown outcome (retry with the same idempotency") {
 		t.Errorf("%v", r)
 	}
 	if r := call(t, "import", "--help"); r.code != 0 || !strings.Contains(r.out, "--dry-run") || !strings.Contains(r.out, "scrip import undo --help") {

@@ -11,7 +11,7 @@ import (
 )
 
 type restoreCmd struct {
-	From string `help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to. If omitted, --reconcile uses a previously restored directory." placeholder:"PLACE"`
+	From string `help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to. If omitted, --reconcile uses a previously restored directory." placeholder:"LOCATION"`
 	Data string `help:"Data directory to create. If it exists, it must be empty." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
 	To   moment `help:"Point in time to restore, such as 2026-12-20T17:00:00Z. Requires a continuous backup (--backup-to)." default:"latest" placeholder:"TIME"`
 

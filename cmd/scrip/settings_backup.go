@@ -10,7 +10,7 @@ import (
 
 // backupSettings are those of the backup that a server keeps.
 type backupSettings struct {
-	BackupTo   string        `name:"backup-to" help:"Continuous backup destination: a directory on another disk, or s3://BUCKET/PREFIX. It lags by a few seconds; restore any point with scrip restore --to. Use none to stop an existing backup." placeholder:"PLACE" env:"SCRIP_BACKUP_TO"`
+	BackupTo   string        `name:"backup-to" help:"Continuous backup destination: a directory on another disk, or s3://BUCKET/PREFIX. It lags by a few seconds; restore any point with scrip restore --to. Use none to stop an existing backup." placeholder:"LOCATION" env:"SCRIP_BACKUP_TO"`
 	BackupKeep time.Duration `name:"backup-keep" help:"Retention period for point-in-time recovery." default:"168h" env:"SCRIP_BACKUP_KEEP"`
 	bucketSettings
 }

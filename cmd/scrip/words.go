@@ -47,6 +47,9 @@ func (l *commandLine) otherWay(err error, args []string) error {
 	if code := exitCode(err); len(args) < 2 || code != codeUsage && code != codeNotDone && code != codeNotFound {
 		return err
 	}
+	if hint := missingCommandHint(args[0], args[1]); hint != "" {
+		return fmt.Errorf("%w; %s", err, hint)
+	}
 	for _, group := range l.parser.Model.Children {
 		if group.Name != args[1] {
 			continue
@@ -58,6 +61,20 @@ func (l *commandLine) otherWay(err error, args []string) error {
 		}
 	}
 	return err
+}
+
+// missingCommandHint returns the alternative to a commonly guessed subcommand. These words cannot
+// be reserved, because "scrip voucher list" shows the code named "list" if there is one.
+func missingCommandHint(group, command string) string {
+	switch group + " " + command {
+	case "voucher list", "voucher ls":
+		return "to list codes, run scrip export voucher"
+	case "campaign list", "campaign ls":
+		return "to list campaigns, use the console or GET /v1/campaigns"
+	case "campaign create":
+		return "to create a campaign, use the console or POST /v1/campaigns"
+	}
+	return ""
 }
 
 func onlyDigits(text string) bool {

@@ -250,7 +250,7 @@ await test(async () => {
   await more.getByLabel('Generate random codes').press('ArrowDown')
   await more.getByLabel('Code list').fill('WALL-1\nWALL-2, WALL-1;MANY-1\n\n')
   await more.getByRole('button', { name: 'Review codes' }).press('Enter')
-  await more.getByText('The code is there already').waitFor()
+  await more.getByText('The code already exists').waitFor()
   await examine(olga, 'more codes, checked')
   await more.getByRole('button', { name: 'Create 2 codes' }).press('Enter')
   await olga.getByRole('heading', { name: /^Import codes\s*Completed$/ }).waitFor()

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -328,7 +329,7 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 			return core.AsWire(c, err), differs
 		}
 		if isThere {
-			return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready), differs
+			return core.Fail(c, wire.KeyDuplicateFound, messages.CodeExists), differs
 		}
 		if err := e.thereAsWritten(c, p, row); err != nil {
 			return core.AsWire(c, err), nil
@@ -374,7 +375,7 @@ func (e *Bulk) thereAsWritten(c *core.Call, p *catalog.Project, row *wire.Vouche
 	r, typed := e.offers.ResolveText(p, row.Written, nil), e.offers.ResolveText(p, row.Code, nil)
 	var l shard.Look
 	if r.Look(&l); l.View.Found && !l.View.Deleted && r.Query.Hash != typed.Query.Hash {
-		return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready)
+		return core.Fail(c, wire.KeyDuplicateFound, messages.CodeExists)
 	}
 	return nil
 }

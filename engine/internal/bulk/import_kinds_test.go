@@ -69,7 +69,7 @@ func TestKindsAndColumnsOfATillAreAnsweredOnce(t *testing.T) {
 		w.hasAll(w.Voucher(month+"POST"), `"unit_type":"prod_5h1pp1ng"`, `"quantity":9`)
 	}
 	again := w.dry("", strings.Replace(file, ";50;48", ";60;48", 1), "")
-	w.hasAll(again, `"details":"The code is there already"`, "M1-FOUR: usage limit: 60 in this row, but it remains 50")
+	w.hasAll(again, `"details":"The code already exists"`, "M1-FOUR: usage limit: 60 in this row, but it remains 50")
 	w.hasAll(w.dry("", strings.Replace(file, "RN", "XY", 1), "").Questions, "Type: XY in 1 row")
 }
 

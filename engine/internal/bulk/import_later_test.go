@@ -91,7 +91,7 @@ func TestALaterListSaysEachTermThatItStates(t *testing.T) {
 	f("", `{"code":"OURS","discount":{"type":"PERCENT","percent_off":20}}`, `"row":"20% off","stays":"10% off"`)
 	f("", `{"code":"OURS","discount":{"type":"PERCENT","percent_off":10}}`, "!what")
 	f("offers", `{"code":"OURS","expiration_date":"2001-01-31"}`, `"last_day"`)
-	if got := w.importedAs("", FormatCSV, "Code,Discount,Limit\nPLAIN,150%,1\n", wire.ImportHints{}); !strings.Contains(got, "line 2: The code is there already") {
+	if got := w.importedAs("", FormatCSV, "Code,Discount,Limit\nPLAIN,150%,1\n", wire.ImportHints{}); !strings.Contains(got, "line 2: The code already exists") {
 		t.Errorf("the row has no line: %s", got)
 	}
 }

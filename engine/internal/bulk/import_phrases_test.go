@@ -162,7 +162,7 @@ func TestWhatAnswersLeaveOpenIsSaid(t *testing.T) {
 	const file = "Code,Type,Orig Value,Balance,Max uses,Times used,Per Cust\nUP-1,Gift card,50.00,120.50,,,\nEACH,Coupon,5.00,,100,7,1\nTWICE,Coupon,5.00,,100,0,2\n"
 	r := w.dry("", file, w.answerAll(file, map[string]string{"Orig Value": "gift_amount", "Per Cust": "redemption_per_customer"}))
 	w.hasAll(r.First, `"balance":12050`)
-	w.hasAll(r.Review, "EACH", "these customers can use it again", "!TWICE")
+	w.hasAll(r.Review, "EACH", "no per-customer usage", "!TWICE")
 }
 
 // newWorldOfGoods has a project that evaluates as new ones do.

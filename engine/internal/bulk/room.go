@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -52,7 +53,7 @@ func (e *Bulk) roomFor(need, codes, commands int64, campaigns int) string {
 	if need <= left {
 		return ""
 	}
-	return fmt.Sprintf("The codes need %s of memory, but only %s is available outside the reserve for redemptions. %s", mebibytes(need), mebibytes(left), jobs.MoreMemory)
+	return fmt.Sprintf("The codes need %s of memory, but only %s is available outside the reserve for redemptions. %s", mebibytes(need), mebibytes(left), messages.IncreaseMemory)
 }
 
 // withChunks adds to what codes need the records of their chunks, and a little, since shards do not get the same
@@ -80,17 +81,17 @@ func (e *Bulk) roomToChange(codes int64) string {
 		left += max(0, m.Budget-m.Logical)
 	}
 	if need := codes * shard.ChangeBytes; need > left {
-		return fmt.Sprintf("Updating %d codes needs %s more memory for a day, but only %s is available. %s", codes, mebibytes(need), mebibytes(left), jobs.MoreMemory)
+		return fmt.Sprintf("Updating %d codes needs %s more memory for a day, but only %s is available. %s", codes, mebibytes(need), mebibytes(left), messages.IncreaseMemory)
 	}
 	return ""
 }
 
 // waitsForRoom is why a job that deletes codes stands still. It is let in whatever the memory holds, and goes on by
 // itself: who wants a wrong list gone can do nothing better.
-const waitsForRoom = "The memory is full. Deletion resumes when records older than a day are archived; until then the remaining codes are valid unless you disable their campaign. " + jobs.MoreMemory
+const waitsForRoom = "The memory is full. Deletion resumes when records older than a day are archived; until then the remaining codes are valid unless you disable their campaign. " + messages.IncreaseMemory
 
 // withdrawnUntilRoom is waitsForRoom where the codes are out of use meanwhile.
-const withdrawnUntilRoom = "The memory is full. The remaining codes are already declined, and will be deleted when records older than a day are archived. " + jobs.MoreMemory
+const withdrawnUntilRoom = "The memory is full. The remaining codes are already declined, and will be deleted when records older than a day are archived. " + messages.IncreaseMemory
 
 // waitForRoom returns why a job that deletes codes stands still.
 func waitForRoom(c *core.Call, job *catalog.Job) error {
@@ -131,7 +132,7 @@ func (e *Bulk) WarnOfRoom() {
 			text = "the memory is full: new codes and redemptions are rejected. "
 		}
 		m := g.State.Memory()
-		e.core.Log.Warn(text+jobs.MoreMemory, "shard", g.Index, "held_bytes", m.Logical, "budget_bytes", m.Budget)
+		e.core.Log.Warn(text+messages.IncreaseMemory, "shard", g.Index, "held_bytes", m.Logical, "budget_bytes", m.Budget)
 	}
 }
 

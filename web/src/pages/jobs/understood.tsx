@@ -54,7 +54,7 @@ export function Understood({ list, report: r, hints, say, correct, correcting }:
           {r.first.length > 0 && <First report={r} />}
         </div>
         <div>
-          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={r.rejects.every((one) => one.details.endsWith('is there already')) ? t.j.later.allThere : help} />}
+          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={r.rejects.every((one) => one.details.endsWith('The code already exists')) ? t.j.later.allThere : help} />}
           {r.money.length > 0 && (
             <Section title={t.j.money}>
               {r.money.map((m) => (

@@ -67,17 +67,17 @@ export const files: Record<string, string> = {
   'the file ends in the middle of this row and may be truncated: export it again, or add an empty line if it is complete': 'Die Datei endet mitten in dieser Zeile, als wäre sie abgeschnitten: Holen Sie sie noch einmal, oder schreiben Sie eine leere Zeile darunter, wenn sie vollständig ist',
   'the file has no status, expiration date, usage limit or usage count, so all codes are imported as new. From Scrip, export with scrip export codes; from other systems, include active, start_date, expiration_date, redemption_quantity, redemption_count, gift_balance and customer_source_id':
     'Die Datei gibt nicht an, ob ein Code gilt, bis wann, und wie oft er gilt und benutzt wurde: Alle Codes sind wie neue. Wenn sie ein Export ist, nehmen Sie aus Scrip die Datei von „scrip export codes“; wählen Sie anderswo auch active, start_date, expiration_date, redemption_quantity, redemption_count, gift_balance und customer_source_id',
-  'The codes need {} of memory, but only {} is available outside the reserve for redemptions. A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget':
+  'The codes need {} of memory, but only {} is available outside the reserve for redemptions. Increase --memory-budget and restart, or in a cluster run scrip cluster memory-budget':
     'Die Codes brauchen {1} Arbeitsspeicher, und neben dem für Einlösungen sind {2} frei. Es hilft mehr Speicher: --memory-budget und ein Neustart, in einem Cluster scrip cluster memory-budget',
   '{}: the file has no discount values. Choose a campaign with the same discount using --campaign': '{1}: Die Datei enthält keine Rabattwerte. Wählen Sie eine Kampagne mit demselben Rabatt',
   'the rows reference more than {} campaigns. To import standalone codes, use --drop campaign': 'Die Zeilen nennen mehr als {1} Kampagnen',
   'the rows reference more than {} campaigns': 'Die Zeilen nennen mehr als {1} Kampagnen',
   'The field {} is not supported. Projects with evaluation 3 reject its rows; older projects ignore the field.': 'Das Feld {1} wird nicht unterstützt. Projekte mit Berechnungsmethode 3 lehnen diese Zeilen ab; ältere Projekte ignorieren das Feld.',
-  'The memory is full: {} done, {} remaining. A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget. Then {}':
+  'The memory is full: {} done, {} remaining. Increase --memory-budget and restart, or in a cluster run scrip cluster memory-budget. Then {}':
     'Der Arbeitsspeicher ist voll: {1} erledigt, {2} nicht. Es hilft mehr Speicher: --memory-budget und ein Neustart, in einem Cluster scrip cluster memory-budget. Dann {3}',
-  'The memory is full. Deletion resumes when records older than a day are archived; until then the remaining codes are valid unless you disable their campaign. A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget':
+  'The memory is full. Deletion resumes when records older than a day are archived; until then the remaining codes are valid unless you disable their campaign. Increase --memory-budget and restart, or in a cluster run scrip cluster memory-budget':
     'Der Arbeitsspeicher ist voll. Der Rest wird gelöscht, wenn die Aufzeichnungen von gestern ihn verlassen haben. Bis dahin gelten diese Codes, wenn Sie ihre Kampagne nicht abschalten. Es hilft mehr Speicher: --memory-budget und ein Neustart, in einem Cluster scrip cluster memory-budget',
-  'The memory is full. The remaining codes are already declined, and will be deleted when records older than a day are archived. A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget':
+  'The memory is full. The remaining codes are already declined, and will be deleted when records older than a day are archived. Increase --memory-budget and restart, or in a cluster run scrip cluster memory-budget':
     'Der Arbeitsspeicher ist voll. Die Codes, die noch zu löschen sind, werden schon abgelehnt. Sie werden gelöscht, wenn die Aufzeichnungen von gestern ihn verlassen haben. Es hilft mehr Speicher: --memory-budget und ein Neustart, in einem Cluster scrip cluster memory-budget',
   'The file has no column {}, which identifies each row. If it is an export, include this column: --fields {}': 'Die Datei hat keine Spalte {1}, an der man jede Zeile erkennt. Wenn sie ein Export ist, wählen Sie auch diese Spalte: --fields {2}',
   'is {}, but product prices are in {}: give the price in {}': 'ist {1}, und Preise von Produkten sind hier in {2}: Schreiben Sie, was es in {3} kostet',
@@ -225,7 +225,7 @@ export const files: Record<string, string> = {
   '{} is {}, but anyone can use the code': '{1} enthält {2}, und alle können den Code einlösen',
   'has a product restriction but no discount value: add the value as a correction': 'enthält eine Produktbeschränkung, aber keinen Rabattwert: Ergänzen Sie den Wert',
   'the import creates the segment {}, with the customers that have this name in a group column or as group in their metadata': 'Das Segment {1} wird mit dem Import angelegt. Es hat die Kunden mit diesem Namen in einer Spalte group ihrer Liste oder als group in ihren Metadaten',
-  'the list does not say who has used it, so these customers can use it again': 'Die Liste sagt nicht, wer ihn benutzt hat, also können diese Kunden ihn noch einmal einlösen',
+  'the file has no per-customer usage, so customers who redeemed the code can use it again': 'Die Liste sagt nicht, wer ihn benutzt hat, also können diese Kunden ihn noch einmal einlösen',
   'requires a discount in the same row that has no item count of its own': 'ist für einen Rabatt der Zeile, der nicht selbst Artikel zählt',
   'Not with other discounts': 'Nicht mit anderen Rabatten',
   'has exclusions, but the row has no discount': 'sagt, wofür ein Rabatt nicht gilt, und die Zeile hat keinen',
@@ -318,7 +318,7 @@ export const files: Record<string, string> = {
   'needs a discount_type and a value in the same row': 'braucht einen discount_type und einen value in derselben Zeile',
   'has a name longer than {} bytes': 'hat einen Namen mit mehr als {1} Bytes',
   'The code appears twice in the file': 'Der Code steht zweimal in der Datei',
-  'The code is there already': 'Den Code gibt es schon',
+  'The code already exists': 'Den Code gibt es schon',
   'is {}, but no rule has this ID: create the rule on this server and use its ID': 'ist {1}, und keine Regel hat hier diese Nummer: Legen Sie dieselbe Regel hier an, und schreiben Sie deren Nummer',
   'cannot be combined with conditions in other columns: move them into the rule': 'steht neben Bedingungen in anderen Spalten: Nehmen Sie alle in die Regel',
   'it is referenced by an ID from another server: use its name in the file': 'sie steht mit der Nummer eines anderen Servers da: Schreiben Sie ihren Namen in die Datei',

@@ -52,7 +52,7 @@ export const office: Record<string, string> = {
 
   // Files and jobs.
   '(line {}, column {}: {})': '(Zeile {1}, Spalte {2}: {3})',
-  'A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget': 'Mehr Speicher hilft: --memory-budget und ein Neustart, im Cluster scrip cluster memory-budget',
+  'Increase --memory-budget and restart, or in a cluster run scrip cluster memory-budget': 'Mehr Speicher hilft: --memory-budget und ein Neustart, im Cluster scrip cluster memory-budget',
   'The memory is full: {} done, {} remaining. {}. Then {}': 'Der Speicher ist voll: {1} sind fertig, {2} nicht. {3}. Danach {4}',
   'restart the job': 'beginnen Sie die Aufgabe neu',
   'import the file with --again, which adds what is missing': 'importieren Sie die Datei noch einmal; das ergänzt, was fehlt',
