@@ -137,7 +137,7 @@ await test(async () => {
   const saved = olga.waitForEvent('download')
   await olga.getByRole('button', { name: 'Export day' }).press('Enter')
   const rows = (await readFile(await (await saved).path(), 'utf8')).trim().split('\r\n').slice(1).map((row) => row.split(','))
-  expect(`the file is old, or seems to be of the whole day: ${rows}`, rows.some((row) => row[6] === '16.50') && rows.every((row) => row[14].includes('Partial day until')))
+  expect(`the file is old, or seems to be of the whole day: ${rows}`, rows.some((row) => row[6] === '16.50') && rows.every((row) => row[14].includes('Only until')))
   await olga.getByRole('row', { name: /^Harbour, Door.*16\.50/ }).waitFor()
   const total = [4, 5, 6].map((column) => Number(rows.reduce((sum, row) => sum + Number(row[column]), 0).toFixed(2)))
   const cells = await olga.getByRole('row', { name: /^Total/ }).getByRole('cell').allInnerTexts()

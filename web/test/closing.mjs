@@ -107,7 +107,7 @@ await test(async () => {
   await fritz.getByRole('option', { name: /3HY8.*Deleted/ }).click()
   await fritz.getByText(/^Deleted on /).waitFor()
   const { lines } = await saved('Export transactions')
-  expect(`the statement is ${lines}`, lines[1].includes('Created with no balance') && /by olga.*,11\.11,11\.11$/i.test(lines[2]) && /,Deleted,.*by olga.*,-11\.11,0\.00$/i.test(lines[3]) && lines.includes(`Card ID,${blank.id}`))
+  expect(`the statement is ${lines}`, lines[1].includes('Made, with nothing on it') && /by olga.*,11\.11,11\.11$/i.test(lines[2]) && /,Deleted,.*by olga.*,-11\.11,0\.00$/i.test(lines[3]) && lines.includes(`Id of the card,${blank.id}`))
 
   // A card is lost. Its money is on a new one, and each leads to the other.
   await olga.getByRole('button', { name: 'More', exact: true }).click()
@@ -148,7 +148,7 @@ await test(async () => {
   const sorry = await asks(olga, 'POST', '/v1/vouchers', { type: 'GIFT_VOUCHER', gift: { amount: 1500, origin: 'GOODWILL' } })
   await fritz.goto(`${address}/console/gift-cards`)
   await fritz.getByRole('rowheader', { name: /^Store credit.*15\.00 of cards issued as store credit is under “Other cards issued”/ }).first().waitFor()
-  expect('the file for the auditor lacks that goodwill', (await saved('Export summary')).lines.some((line) => line.includes('15.00 of cards issued as store credit is under')))
+  expect('the file for the auditor lacks that goodwill', (await saved('Export summary')).lines.some((line) => line.includes('15.00 more is under')))
   await asks(olga, 'DELETE', `/v1/vouchers/${sorry.id}`)
   await fritz.goto(`${address}/console/codes/${sorry.id}`)
   await fritz.getByRole('row', { name: /^\d+ \w+ Created.*\+US\$15\.00/ }).waitFor()

@@ -14,8 +14,8 @@ export function languages(): Language[] {
 }
 
 const stored = 'scrip-language'
-const baseOf = (tag: string) => tag.split('-')[0] ?? tag
-const byTag = (tag: string) => languages().find((l) => l.tag.toLowerCase() === tag.toLowerCase())
+export const baseOf = (tag: string) => tag.split('-')[0] ?? tag
+export const byTag = (tag: string) => languages().find((l) => l.tag.toLowerCase() === tag.toLowerCase())
 const nearest = (tag: string) => byTag(tag) ?? byTag(baseOf(tag)) ?? languages().find((l) => baseOf(l.tag) === baseOf(tag))
 
 /** A frame of another site may have no storage: then a choice lasts as long as the page. */

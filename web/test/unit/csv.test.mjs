@@ -2,11 +2,13 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { gunzipSync } from 'node:zlib'
 import { runnerImport } from 'vite'
 
 Object.assign(globalThis, { document: { baseURI: 'http://shop.example/console/' }, location: new URL('http://shop.example/console/') })
 const { module: csv } = await runnerImport('./src/csv.ts', { logLevel: 'error' })
 const { module: formats } = await runnerImport('./src/formats.ts', { logLevel: 'error' })
+const { module: { exportText } } = await runnerImport('./src/text/exports.ts', { logLevel: 'error' })
 const { module: budget } = await runnerImport('./src/pages/live/budget.ts', { logLevel: 'error' })
 
 test('a number stays a number, and a formula is text', () => {
@@ -40,9 +42,30 @@ test('nobody gives half a forint where forints stay whole', () => {
 test('the file of a day is in the words and figures of who reads it, and runs nothing', async () => {
   const { module: { dayRows } } = await runnerImport('./src/pages/branches/day-file.ts', { logLevel: 'error' })
   const { module: { sheetOf } } = await runnerImport('./src/sheet.ts', { logLevel: 'error' })
-  const { module: words } = await runnerImport('./src/text/branches.ts', { logLevel: 'error' })
+  const { br } = exportText('de')
   const till = { branch: 'Süd; Hafen', till: '=1', currency: 'EUR', redemptions: 2, discount_amount: -150, gift_amount: 5320, cards_sold: 1, sold_amount: 5000, rollbacks: 0, discount_back_amount: 0, gift_back_amount: 0, cards_canceled: 1, canceled_amount: 5000 }
-  const [head, ...rows] = sheetOf(dayRows({ date: '2026-12-26', tills: [till] }, words.de.br, words.de.br.wholeDay), 'de').trim().split('\r\n')
-  assert.match(head, /^Datum;Filiale;Kasse;Währung;/)
-  assert.deepEqual(rows, [`2026-12-26;"Süd; Hafen";'=1;EUR;2;-1,50;53,20;1;50,00;0;0,00;0,00;1;50,00;Ganzer Tag`])
+  const [head, ...rows] = sheetOf(dayRows({ date: '2026-12-26', tills: [till] }, br, br.wholeDay), 'de').trim().split('\r\n')
+  assert.match(head, /^Tag;Filiale;Kasse;Währung;/)
+  assert.deepEqual(rows, [`2026-12-26;"Süd; Hafen";'=1;EUR;2;-1,50;53,20;1;50,00;0;0,00;0,00;1;50,00;Den ganzen Tag`])
+})
+
+test('exports keep the labels of v1.2.0', () => {
+  const released = JSON.parse(gunzipSync(readFileSync('testdata/words-v1.2.0.json.gz'))).console
+  const current = exportText('en')
+  const used = (file, pattern) => readFileSync(`src/pages/${file}`, 'utf8').match(pattern)
+  const paths = [
+    ...['service/owed-files.tsx', 'service/discounts.tsx', 'service/statement.tsx', 'branches/branches.tsx'].flatMap((file) => used(file, /(?<=labels\.)(?!br,)[\w.]+/g)),
+    ...used('branches/day-file.ts', /(?<=\bt\.)\w+/g).map((key) => `br.${key}`),
+    'story.causes', 'desk.entries', 'closing.madeEmpty', 'closing.deleted',
+  ]
+  for (const path of paths) {
+    const at = (texts) => path.split('.').reduce((section, key) => section[key], texts)
+    const label = at(current)
+    assert.deepEqual(typeof label === 'function' ? label('{1}') : label, at(released), path)
+  }
+})
+
+test('a custom language file overrides export labels', () => {
+  const { br } = exportText('fr', { br: { day: 'Jour' } })
+  assert.deepEqual([br.day, br.till], ['Jour', 'Till'])
 })

@@ -13,6 +13,7 @@ import { Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
+import { useExportText } from '../../text/exports'
 import './branches.css'
 import { dayRows } from './day-file'
 import { Places } from './places'
@@ -23,6 +24,7 @@ type Schemas = components['schemas']
 /** The sums of a day by branch and by till, and the branches and tills themselves. */
 export function Branches() {
   const { t, locale } = useText()
+  const exportText = useExportText()
   const f = useFormat()
   const may = useMay()
   const asked = useSearch({ from: '/in/branches' })
@@ -38,8 +40,9 @@ export function Branches() {
   const sums = useQuery({ ...branches.day(day), enabled: day !== '' })
   const data = sums.data
   const save = async () => {
+    const labels = exportText()
     const now = await shownAnew(branches.day(day))
-    saveSheet(`${t.br.fileName}-${day}.csv`, dayRows(now, t.br, branches.isFinal(now) ? t.br.wholeDay : t.br.untilNow(f.time(now.as_of))), locale)
+    saveSheet(`${labels.br.fileName}-${day}.csv`, dayRows(now, labels.br, branches.isFinal(now) ? labels.br.wholeDay : labels.br.untilNow(f.time(now.as_of))), locale)
   }
   return (
     <>

@@ -10,6 +10,7 @@ import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
+import { useExportText } from '../../text/exports'
 import './money.css'
 import { usePeriod } from './period'
 
@@ -22,6 +23,7 @@ const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.disc
 /** What discounts have cost in a period, by campaign. */
 export function Discounts() {
   const { t, locale } = useText()
+  const exportText = useExportText()
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
   const { period: asked, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
@@ -31,11 +33,12 @@ export function Discounts() {
   const data = period && costs.data
   const heads = [t.costs.given, t.costs.back, t.costs.cost]
   const save = async () => {
+    const labels = exportText()
     const { data: rows, total, currency, time_zone, as_of, ...days } = await shownAnew(read)
     const { from, until: to } = daysSoFar({ from: days.from, until: days.to }, Date.parse(as_of), time_zone)
     const line = (name: string, r: Schemas['DiscountSums']) => [name, ...amountsOf(r).map((minor) => ({ minor, currency })), currency]
-    saveSheet(`${t.costs.fileName}-${from}-${to}.csv`, [[t.campaign, ...heads, t.currency], ...rows.map((r) => line(r.campaign ?? t.costs.others, r)),
-      [], line(t.desk.sum, total), [t.desk.from, from], [t.desk.until, to], [t.closing.zone, time_zone], [t.closing.asOf, f.time(as_of)]], locale)
+    saveSheet(`${labels.costs.fileName}-${from}-${to}.csv`, [[labels.campaign, labels.costs.given, labels.costs.back, labels.costs.cost, labels.currency], ...rows.map((r) => line(r.campaign ?? labels.costs.others, r)),
+      [], line(labels.desk.sum, total), [labels.desk.from, from], [labels.desk.until, to], [labels.closing.zone, time_zone], [labels.closing.asOf, f.time(as_of)]], locale)
   }
   const cells = (r: Schemas['DiscountSums']) => amountsOf(r).map((minor, i) => <td key={i} className={i < 2 ? 'num hide-s' : 'num'}>{f.money(minor, data?.currency)}</td>)
   return (

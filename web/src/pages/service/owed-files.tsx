@@ -8,6 +8,7 @@ import { decimal } from '../../formats'
 import { saveFile } from '../../save'
 import { cellsOf, saveSheet } from '../../sheet'
 import { useText } from '../../text'
+import { useExportText } from '../../text/exports'
 import { linesOf, madeAsGoodwill, movementsOf, type Owed } from './movements'
 import type { Period } from './period'
 
@@ -29,27 +30,30 @@ const fileName = (...parts: string[]) => `${parts.filter(Boolean).join('-')}.csv
 export function FilesForPeople(asked: Of) {
   const { campaign, name } = asked
   const { t, locale } = useText()
+  const exportText = useExportText()
   const f = useFormat()
   const sums = async () => {
+    const labels = exportText()
     const { owed, days } = await readOf(asked, f.zone)
-    const all = name ? t.closing.togetherOf(name) : t.closing.together
-    const columns = [...owed.data.map((r) => [all, r] as const), ...(owed.origins ?? []).map((r) => [t.desk.origins[r.origin] ?? r.origin, r] as const)]
+    const all = name ? labels.closing.togetherOf(name) : labels.closing.together
+    const columns = [...owed.data.map((r) => [all, r] as const), ...(owed.origins ?? []).map((r) => [labels.desk.origins[r.origin] ?? r.origin, r] as const)]
     const line = (title: string, of: (r: Owed) => number) => [title, ...columns.map(([, r]) => ({ minor: of(r), currency: r.currency }))]
-    saveSheet(fileName(t.closing.sumsFile, name, days.from, days.until), [
-      [t.desk.movements, ...columns.map(([title, r]) => `${title}, ${r.currency}`)],
-      line(t.desk.opening, (r) => r.opening), ...linesOf(owed.data).map((move) => line(t.desk.moves[move], (r) => movementsOf(r)[move])), line(t.desk.closing, (r) => r.closing),
-      [], [t.desk.from, days.from], [t.desk.until, days.until], [t.closing.zone, f.zone], [t.closing.asOf, f.time(owed.as_of)], [t.campaign, name || t.desk.anyResult],
-      ...madeAsGoodwill(owed.origins).map(({ amount, currency }) => [t.closing.moreGoodwill(f.money(amount, currency))]),
+    saveSheet(fileName(labels.closing.sumsFile, name, days.from, days.until), [
+      [labels.desk.movements, ...columns.map(([title, r]) => `${title}, ${r.currency}`)],
+      line(labels.desk.opening, (r) => r.opening), ...linesOf(owed.data).map((move) => line(labels.desk.moves[move], (r) => movementsOf(r)[move])), line(labels.desk.closing, (r) => r.closing),
+      [], [labels.desk.from, days.from], [labels.desk.until, days.until], [labels.closing.zone, f.zone], [labels.closing.asOf, f.time(owed.as_of)], [labels.campaign, name || labels.desk.anyResult],
+      ...madeAsGoodwill(owed.origins).map(({ amount, currency }) => [labels.closing.moreGoodwill(f.money(amount, currency))]),
     ], locale)
   }
   const cards = async () => {
+    const labels = exportText()
     const { to, days } = await readOf(asked, f.zone)
     const at = f.time(new Date(Date.parse(to) - 1).toISOString())
-    saveSheet(fileName(t.closing.cardsFile, name, days.until), [
-      [t.closing.card, t.closing.cardId, t.campaign, t.closing.origin, t.closing.made, t.closing.lastDay, t.closing.owedAt, t.currency, t.closing.owed],
+    saveSheet(fileName(labels.closing.cardsFile, name, days.until), [
+      [labels.closing.card, labels.closing.cardId, labels.campaign, labels.closing.origin, labels.closing.made, labels.closing.lastDay, labels.closing.owedAt, labels.currency, labels.closing.owed],
       ...cellsOf(await giftCards.table({ to, campaign })).slice(1).map(([code = '', id = '', of = '', origin = '', made = '', ends = '', currency = '', sum = '']) => [
         /^\d+$/.test(code) ? `${code}\t` : code, // a spreadsheet would round it
-        id, of, t.desk.origins[origin] ?? origin, dayOf(Date.parse(made), f.zone), ends && dayOf(Date.parse(ends) - 1, f.zone), at, currency, { decimal: sum },
+        id, of, labels.desk.origins[origin] ?? origin, dayOf(Date.parse(made), f.zone), ends && dayOf(Date.parse(ends) - 1, f.zone), at, currency, { decimal: sum },
       ]),
     ], locale)
   }

@@ -10,26 +10,28 @@ import { Failed } from '../../parts'
 import { useMay } from '../../session'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
+import { useExportText } from '../../text/exports'
 import './money.css'
 import { withDeletion } from './deletion'
 import { useNear } from '../live/near'
 import { cardEnd, useDoneBy, useOrderName, useReason } from './names'
 import { More } from './parts'
 
-/** Why money has moved, in a few words; nothing where the ledger does not say. */
+type Text = ReturnType<typeof useText>['t']
+type Cause = Schemas['TransactionDetails']['cause']
+
+/** Returns the reason for a balance change, if the ledger records one. */
+const causeName = (t: Text, cause: Cause, amount: number) => cause && t.story.causes[cause === 'REPLACEMENT' && amount < 0 ? 'LOST' : cause]
+
 export function useCause() {
   const { t } = useText()
-  return (cause: components['schemas']['TransactionDetails']['cause'], amount: number) => cause && t.story.causes[cause === 'REPLACEMENT' && amount < 0 ? 'LOST' : cause]
+  return (cause: Cause, amount: number) => causeName(t, cause, amount)
 }
 
-/** What an entry of a statement is called. A card that is made to be sold later begins with nothing. */
-function useEntryName(made: string | undefined) {
-  const { t } = useText()
-  const cause = useCause()
-  return ({ type, created_at, details: d }: components['schemas']['Transaction']) => {
-    const opens = type.endsWith('_ADDITION') && d.balance.amount === d.balance.balance
-    return cause(d.cause, d.balance.amount) ?? (opens && d.balance.amount === 0 ? t.closing.madeEmpty : opens && created_at === made ? t.closing.made : (t.desk.entries[type] ?? type))
-  }
+/** Returns the label of a transaction. A card created for later sale starts with a zero balance. */
+function entryName(t: Text, { type, created_at, details: d }: Schemas['Transaction'], made: string | undefined): string {
+  const opens = type.endsWith('_ADDITION') && d.balance.amount === d.balance.balance
+  return causeName(t, d.cause, d.balance.amount) ?? (opens && d.balance.amount === 0 ? t.closing.madeEmpty : opens && created_at === made ? t.closing.made : (t.desk.entries[type] ?? type))
 }
 
 /** The way to an order, where the viewer may go. */
@@ -49,16 +51,14 @@ type Schemas = components['schemas']
 
 /** The lines of a statement as the page and the file say them, the oldest first, as entries are. uses know the orders. */
 function useLines({ made, deleted }: Card) {
-  const { t } = useText()
   const did = useDoneBy()
-  const nameOf = useEntryName(made)
   const reason = useReason()
-  return (entries: Schemas['Transaction'][], uses: Schemas['RedemptionList']['redemptions'], upToNow: boolean) => {
+  return (t: Text, entries: Schemas['Transaction'][], uses: Schemas['RedemptionList']['redemptions'], upToNow: boolean) => {
     const orders = new Map(uses.map((u) => [u.id, u.order]))
     const lines = entries.map((entry) => {
       const d = entry.details
       return {
-        key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: nameOf(entry), who: did(entry.by),
+        key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: entryName(t, entry, made), who: did(entry.by),
         pays: entry.type === 'CREDITS_REDEMPTION' && Boolean((d.order ?? orders.get(d.redemption?.id ?? ''))?.source_id), // the number says enough
         byHand: entry.by?.type === 'staff' || d.cause === 'GOODWILL', // of the others the file and the steps beside it say who and why
         order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // that of a sale is the server's
@@ -87,7 +87,7 @@ export function Statement(card: Card) {
       <table className="ledger" aria-label={t.desk.statement}>
         <thead><tr><th>{t.tried.day}</th><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
         <tbody>
-          {linesOf(list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, pays, amount, balance }) => (
+          {linesOf(t, list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, pays, amount, balance }) => (
             <tr key={key}>
               <td className="nowrap">{at && near.past(Date.parse(at))}</td>
               <td>
@@ -110,19 +110,21 @@ export function Statement(card: Card) {
 function StatementFile(card: Card) {
   const { id, code, currency, points } = card
   const { t, locale } = useText()
+  const exportText = useExportText()
   const f = useFormat()
   const may = useMay()
   const linesOf = useLines(card)
   const orderName = useOrderName()
   const save = async () => {
+    const labels = exportText()
     const now = new Date()
     const { entries, uses } = await codes.wholeStatement(id, may('redemptions'))
     const worth = (n: number) => (points ? { decimal: String(n) } : { minor: n, currency: currency ?? f.currency })
-    const rows = linesOf(entries, uses, true).map(({ at, name, order, why, who, amount, balance }) =>
+    const rows = linesOf(labels, entries, uses, true).map(({ at, name, order, why, who, amount, balance }) =>
       [at && `${dayOf(Date.parse(at), f.zone)} ${f.seconds(Date.parse(at))}`, name, order ? orderName(order) : '', why ?? '', who ?? '', worth(amount), worth(balance)])
-    saveSheet(`${t.closing.statementFile}-${id}-${dayOf(now.getTime(), f.zone)}.csv`, [
-      [t.when, t.desk.entry, t.desk.order, t.desk.reason, t.closing.who, t.amount, t.balance], ...rows,
-      [], [t.closing.card, cardEnd(id, code)], [t.closing.cardId, id], ...(points ? [] : [[t.currency, currency ?? f.currency]]), [t.closing.zone, f.zone], [t.closing.asOf, f.time(now.toISOString())],
+    saveSheet(`${labels.closing.statementFile}-${id}-${dayOf(now.getTime(), f.zone)}.csv`, [
+      [labels.when, labels.desk.entry, labels.desk.order, labels.desk.reason, labels.closing.who, labels.amount, labels.balance], ...rows,
+      [], [labels.closing.card, cardEnd(id, code)], [labels.closing.cardId, id], ...(points ? [] : [[labels.currency, currency ?? f.currency]]), [labels.closing.zone, f.zone], [labels.closing.asOf, f.time(now.toISOString())],
     ], locale)
   }
   return <FileButton aside label={t.closing.saveStatement} save={save} />
