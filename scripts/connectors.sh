@@ -41,6 +41,18 @@ need_php() {
 	has_php || fail "the tests of connectors/php need PHP 8.1 or later, phpcs and phpmd (Debian: ${packages[*]})"
 }
 
+# link_readme NAME ARCHIVE: points the README's relative links at the repository, because their targets are not packed.
+link_readme() (
+	base=https://github.com/scrip-engine/scrip/blob/main
+	work=$(mktemp -d)
+	trap 'rm -rf "$work"' EXIT
+	tar -xzf "$2" -C "$work"
+	tar -tzf "$2" >"$work/files"
+	sed -Ei -e "s|\]\(\.\./\.\./|]($base/|g" -e "s|\]\(\.\./|]($base/connectors/|g" \
+		-e "s#\]\((src|test)/#]($base/connectors/$1/\1/#g" "$work"/*/README.md
+	tar --owner=0 --group=0 --numeric-owner --no-recursion -czf "$2" -C "$work" -T "$work/files"
+)
+
 # pack NAME...: defaults to all. Medusa comes last because it needs the newest Node.js.
 pack() {
 	[ $# -gt 0 ] || set -- php node vendure medusa
@@ -51,6 +63,7 @@ pack() {
 			file=scrip-connector-php-$(sed -n 's/.*"version": "\(.*\)".*/\1/p' php/composer.json).tar.gz
 			tar --sort=name --owner=0 --group=0 --numeric-owner --transform 's|^|scrip-connector/|' -czf "../dist/$file" \
 				-C php composer.json autoload.php README.md src -C ../.. LICENSE
+			link_readme php "../dist/$file"
 			echo "dist/$file"
 			continue
 		fi
@@ -58,6 +71,7 @@ pack() {
 		need_packages "$name"
 		local output
 		output=$(cd "$name" && npm pack --loglevel=error --pack-destination ../../dist) || fail "connectors/$name failed to build: $output"
+		link_readme "$name" "../dist/${output##*$'\n'}"
 		echo "dist/${output##*$'\n'}"
 	done
 }
