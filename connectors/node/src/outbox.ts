@@ -2,6 +2,7 @@
 
 import { Delivery, type Outcome } from './delivery'
 import type { Note } from './note'
+import { clearResolved } from './resolved'
 import type { Scrip } from './scrip'
 import type { BeyondLimit, Order } from './shapes'
 import { historyBefore, overlapMillis, type Page, type Store } from './store'
@@ -80,7 +81,7 @@ export class Outbox {
     return this.queued
   }
 
-  /** Marks the orders that have changed since the last look, for events that were lost. Says how many. */
+  /** Marks and counts the orders changed since the last call, in case events were lost. Also clears resolved over-limit sales. */
   reconcile(): Promise<number> {
     this.reconciling ??= this.reconcileNow().finally(() => { this.reconciling = undefined })
     return this.reconciling
@@ -143,6 +144,11 @@ export class Outbox {
       await this.store.writeValue('reconciled', String(began))
     } catch (error) {
       this.scrip.log('error', `Scrip: could not scan for changed orders: ${messageOf(error)}.`)
+    }
+    try {
+      if (!this.stopped) await clearResolved(this.scrip, this.store)
+    } catch (error) {
+      this.scrip.log('warn', `Scrip: could not check for resolved over-limit sales: ${messageOf(error)}`)
     }
     return marked
   }

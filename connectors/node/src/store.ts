@@ -29,6 +29,8 @@ export interface Store {
   get(ref: string): Promise<Row | undefined>
   /** If the stored row has `row.version`: writes all but `marks`, with `version` + 1, and commits. Says whether it did. */
   save(row: Row): Promise<boolean>
+  /** Returns rows that have a `problem`. Without this method, over-limit messages remain until `Outbox.retry`. */
+  problems?(limit: number): Promise<Row[]>
   readValue(name: string): Promise<string | undefined>
   writeValue(name: string, value: string): Promise<void>
 }
@@ -95,6 +97,10 @@ export class MemoryStore implements Store {
     if (stored?.version !== row.version) return false
     this.rows.set(row.ref, { ...row, marks: stored.marks, version: row.version + 1 })
     return true
+  }
+
+  async problems(limit: number): Promise<Row[]> {
+    return [...this.rows.values()].filter((row) => row.problem).slice(0, limit).map((row) => ({ ...row }))
   }
 
   async readValue(name: string): Promise<string | undefined> {

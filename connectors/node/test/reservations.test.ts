@@ -127,3 +127,32 @@ test('a sale beyond the limit is logged and reported once, and a failing listene
   assert.match(s.logged.join(), /GONE.*broken listener/)
   assert.doesNotMatch(s.logged.join(), /SECRET/)
 })
+
+test('an order stops being a problem once all of its over-limit sales are resolved', async () => {
+  const s = shop()
+  const store = new MemoryStore()
+  const readOrder = async (id: string): Promise<Order> => ({
+    id, currency: 'USD', status: 'paid', lines, total: 5974, warnings: id === 'warned' ? ['overpaid'] : [],
+    // Four orders with 26 entries each need a second page.
+    discounts: Array.from({ length: 26 }, (_, n) => ({ code: `UNKNOWN-${n}`, amount: 1, lines: { 1: 1 }, shipping: 0 })),
+  })
+  const outbox = new Outbox(s.scrip, store, { readOrder, changedSince: async () => ({ items: [] }) })
+  for (const [id, count] of Object.entries({ resolved: 26, partly: 25, warned: 26, open: 0 })) {
+    await store.mark(id)
+    await outbox.drain()
+    const entries = (await server.api(`/v1/sold-beyond-limit?order_id=${id}&limit=100`)).data as { id: string }[]
+    assert.equal(entries.length, 26)
+    await Promise.all(entries.slice(0, count).map((entry) => server.api(`/v1/sold-beyond-limit/${entry.id}`, { status: 'DONE' }, 'PUT')))
+  }
+  const problems = async () => {
+    await outbox.reconcile()
+    await outbox.drain()
+    return (await store.problems(10)).map(({ ref }) => ref)
+  }
+  s.fault = 'down'
+  assert.deepEqual(await problems(), ['resolved', 'partly', 'warned', 'open'])
+  s.fault = ''
+  s.clock += 60_000
+  assert.deepEqual(await problems(), ['partly', 'warned', 'open'])
+  assert.equal((await store.get('warned'))?.problem, 'overpaid')
+})

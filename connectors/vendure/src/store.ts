@@ -94,6 +94,11 @@ export class ScripStore implements Store {
     return this.rows().findAndCount({ where: { problem: Not(IsNull()) }, order: { ref: 'ASC' }, skip, take })
   }
 
+  async problems(limit: number): Promise<Row[]> {
+    const [rows] = await this.withProblem(0, limit)
+    return rows
+  }
+
   async readValue(name: string): Promise<string | undefined> {
     return (await this.connection.rawConnection.getRepository(ScripValue).findOneBy({ name }))?.value
   }

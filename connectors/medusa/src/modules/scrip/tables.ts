@@ -95,6 +95,10 @@ export class Tables implements Store {
     return { waiting: await count(this.waiting()), problems: await count(problems()), rows: rows.map(rowOf) }
   }
 
+  async problems(limit: number): Promise<Row[]> {
+    return (await this.overview(limit)).rows
+  }
+
   async readValue(name: string): Promise<string | undefined> {
     const found = await this.db<{ id: string; value: string }>('scrip_value').where({ id: name }).first('value')
     return found?.value
