@@ -103,7 +103,7 @@ func TestEvaluatedBeforeTheSwitch(t *testing.T) {
 		r := w.offers.NewRedemption(&c, basetest.Request(t, "OLD", ""))
 		defer r.Release()
 		w.ok(r.Begin(ctx))
-		if v, err := r.LookUp(ctx); err != nil || v != offers.MustPropose {
+		if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
 			t.Fatalf("verdict %d, %v", v, err)
 		}
 		_, err := w.offers.SetCampaignEnabled(ctx, w.c, camp, false)
@@ -135,7 +135,7 @@ func TestRefusalIsNotOlderThanTheFence(t *testing.T) {
 	r := w.offers.NewRedemption(&c, basetest.Request(t, "F", ""))
 	defer r.Release()
 	w.ok(r.Begin(context.Background()))
-	if _, err := r.LookUp(ctx); err == nil || basetest.KeyOf(err) == wire.KeyVoucherDisabled {
+	if _, err := r.Attempt(ctx); err == nil || basetest.KeyOf(err) == wire.KeyVoucherDisabled {
 		t.Fatalf("answered from an older catalog: %v", err)
 	}
 }
@@ -159,7 +159,7 @@ func TestRevokedKeys(t *testing.T) {
 		r := w.offers.NewRedemption(&late, basetest.Request(t, "REV", ""))
 		defer r.Release()
 		w.ok(r.Begin(ctx))
-		if v, err := r.LookUp(ctx); err != nil || v != offers.MustPropose {
+		if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
 			t.Fatalf("verdict %d, %v", v, err)
 		}
 		token, err := w.people.OAuthToken([]byte(k.AppID), []byte(k.Secret))
@@ -348,7 +348,7 @@ func TestAFenceThatIsOwedIsRaised(t *testing.T) {
 	r := w.offers.NewRedemption(&call, basetest.Request(t, "OLD", ""))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
-	if v, err := r.LookUp(ctx); err != nil || v != offers.MustPropose {
+	if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 	campaign, _ := w.core.Catalog.View().CampaignByRef(w.c.Caller.Project, camp.ID)

@@ -64,7 +64,7 @@ func TestAnotherNodeRaisesFencesThatAreOwed(t *testing.T) {
 	r := b.offers.NewRedemption(&call, basetest.Request(t, "OLD", ""))
 	defer r.Release()
 	b.ok(r.Begin(c.ctx))
-	if v, err := r.LookUp(c.ctx); err != nil || v != offers.MustPropose {
+	if v, err := r.Attempt(c.ctx); err != nil || v != offers.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 
@@ -97,7 +97,7 @@ func TestNobodyAnswersByAChangeThatOthersMayOvertake(t *testing.T) {
 	r := late.offers.NewRedemption(&call, basetest.Request(t, "OLD", ""))
 	defer r.Release()
 	late.ok(r.Begin(c.ctx))
-	if v, err := r.LookUp(c.ctx); err != nil || v != offers.MustPropose {
+	if v, err := r.Attempt(c.ctx); err != nil || v != offers.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 	c.switchOffUnfenced(a, camp.ID)

@@ -407,13 +407,13 @@ func TestRequestsOutliveClose(t *testing.T) {
 	r := w.offers.NewRedemption(&c, basetest.Request(t, "OUT", ""))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
-	if v, err := r.LookUp(ctx); err != nil || v != offers.MustPropose {
+	if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 	w.ok(w.Close())
-	r.Parts[0].Ref.Look(&r.Parts[0].Look)
-	if !r.Parts[0].Look.View.Found || string(r.Parts[0].Look.View.Metadata) != `{"a":"b"}` {
-		t.Errorf("the shard forgot: %+v", r.Parts[0].Look.View)
+	r.Codes[0].Ref.Look(r.Codes[0].Look)
+	if !r.Codes[0].Look.View.Found || string(r.Codes[0].Look.View.Metadata) != `{"a":"b"}` {
+		t.Errorf("the shard forgot: %+v", r.Codes[0].Look.View)
 	}
 	_, err := r.Propose(ctx)
 	if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {

@@ -124,9 +124,9 @@ func TestHolderLostBetweenEvaluationAndLaw(t *testing.T) {
 	r := w.offers.NewRedemption(&c, basetest.Request(t, "ANNS", `,"customer":{"source_id":"ann"}`))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
-	verdict, err := r.LookUp(ctx)
+	verdict, err := r.Attempt(ctx)
 	w.ok(err)
-	if verdict != offers.MustPropose {
+	if verdict != offers.ActionCommit {
 		t.Fatalf("verdict %d", verdict)
 	}
 	_, err = w.offers.UpdateVoucher(ctx, w.c, "ANNS", basetest.Decode[wire.VoucherUpdate](t, `{"holder_id":null}`))

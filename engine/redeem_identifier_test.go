@@ -53,7 +53,7 @@ func TestAnIdentifierGoesOnCountingWhatItWasTypedAs(t *testing.T) {
 	defer r.Release()
 	cmd, err := r.Prepare(t.Context())
 	w.ok(err)
-	v := &r.Parts[0].Look.View
+	v := &r.Codes[0].Look.View
 	meter := func(subject string) []byte {
 		h := w.offers.TakeOf(offers.LimitAt(&limit, r.Now, time.UTC), v, subject).Meter
 		return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, h.Hi), h.Lo)

@@ -23,16 +23,11 @@ func (w *world) asking(code, more string) *offers.Redemption {
 	return r
 }
 
-func (w *world) look(r *offers.Redemption) {
+func (w *world) look(r *offers.Redemption) (done bool) {
 	w.t.Helper()
-	for range offers.AttemptsMax {
-		verdict, err := r.LookUp(context.Background())
-		w.ok(err)
-		if verdict != offers.MustLookAgain {
-			return
-		}
-	}
-	w.t.Fatal("keeps looking")
+	_, done, err := r.Decide(context.Background())
+	w.ok(err)
+	return done
 }
 
 // Without this two orders at one instant are both a customer's first, or whoever leaves the

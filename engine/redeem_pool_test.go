@@ -19,17 +19,20 @@ func TestAReleasedRedemptionKnowsNobody(t *testing.T) {
 	w.ok(r.Begin(t.Context()))
 	_, err := r.Run(t.Context())
 	w.ok(err)
+	code := &r.Codes[0]
 	r.Release()
-
-	f := func(of any, memory string) {
-		t.Helper()
-		v := reflect.ValueOf(of).Elem()
-		for i := range v.NumField() {
-			if name := v.Type().Field(i).Name; name != memory && !v.Field(i).IsZero() {
-				t.Errorf("%s is kept for the next request: %v", name, v.Field(i))
+	var checkZero func(v reflect.Value)
+	checkZero = func(v reflect.Value) {
+		for field, value := range v.Fields() {
+			switch {
+			case field.Name == "buf" || field.Name == "redeemableBuffers":
+			case field.Anonymous:
+				checkZero(value)
+			case !value.IsZero():
+				t.Errorf("%s is kept for the next request: %v", field.Name, value)
 			}
 		}
 	}
-	f(r, "reused")
-	f(&r.Alone[0], "partMemory")
+	checkZero(reflect.ValueOf(r).Elem())
+	checkZero(reflect.ValueOf(code).Elem())
 }

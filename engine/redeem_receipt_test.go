@@ -30,18 +30,10 @@ func (w *world) inFlightWith(key string, req *wire.RedeemRequest) *offers.Redemp
 	c := w.shop().Keyed(key)
 	r := w.offers.NewRedemption(&c, req)
 	w.ok(r.Begin(ctx))
-	for range offers.AttemptsMax {
-		verdict, err := r.LookUp(ctx)
-		w.ok(err)
-		if verdict == offers.MustPropose {
-			return r
-		}
-		if verdict != offers.MustLookAgain {
-			w.t.Fatalf("%s: verdict %d", codes, verdict)
-		}
+	if w.look(r) {
+		w.t.Fatalf("%s was decided without the log", codes)
 	}
-	w.t.Fatalf("%s: keeps looking", codes)
-	return nil
+	return r
 }
 
 func (w *world) land(r *offers.Redemption) shard.Reply {

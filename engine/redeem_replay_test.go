@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -195,10 +194,8 @@ func TestStoredOutcomesAreProved(t *testing.T) {
 		c := w.shop().Keyed(codes)
 		r := w.offers.NewRedemption(&c, stack(t, codes, ""))
 		w.ok(r.Begin(ctx))
-		for _, want := range []offers.Verdict{offers.MustLookAgain, offers.IsStored} {
-			if got, err := r.LookUp(ctx); err != nil || got != want || !r.Proved {
-				t.Errorf("%s: verdict %d, proved %v, %v", codes, got, r.Proved, err)
-			}
+		if reply, done, err := r.Decide(ctx); err != nil || !done || !reply.Replayed || !r.Confirmed {
+			t.Errorf("%s: %+v, confirmed %v, %v", codes, reply, r.Confirmed, err)
 		}
 	}
 }

@@ -56,7 +56,7 @@ func mustBegin(b *testing.B, r *offers.Redemption) {
 }
 
 func mustLookUp(b *testing.B, r *offers.Redemption) {
-	if v, err := r.LookUp(context.Background()); err != nil || v != offers.MustPropose {
+	if v, err := r.Attempt(context.Background()); err != nil || v != offers.ActionCommit {
 		b.Fatal(v, err)
 	}
 }

@@ -8,16 +8,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Answer renders what the records say: one redemption, or several and the one that stands
-// for all of them.
-func (r *Redemption) Answer(reply *shard.Reply, out *wire.RedeemResponse) (err error) {
-	if r.several() {
-		err = r.answerSeveral(reply, out)
+// Answer renders the response from the committed records.
+func (r *Redemption) Answer(reply *shard.Reply, out *wire.RedeemResponse) error {
+	rec := &r.buf.record
+	ok, err := Record(r.group, reply.Seq, rec)
+	if !ok {
+		return HistoryError(r.C, err)
+	}
+	if rec.Kind == shard.KindOrder {
+		err = r.answerSeveral(rec, reply.Replayed, out)
 	} else {
 		out.Redemptions = append(out.Redemptions[:0], wire.Redemption{})
-		red := &out.Redemptions[0]
-		err = r.render(reply, red)
-		out.Order = red.Order
+		err = r.render(reply, &out.Redemptions[0])
+		out.Order = out.Redemptions[0].Order
 	}
 	asFirst(out)
 	if DefaultsOf(r.project).TheirShapes {
@@ -53,7 +56,7 @@ func asFirst(out *wire.RedeemResponse) {
 
 // render answers a redemption from its record, as much of it as the caller wants.
 func (r *Redemption) render(reply *shard.Reply, out *wire.Redemption) error {
-	rec := &r.record
+	rec := &r.buf.record
 	if ok, err := Record(r.group, reply.Seq, rec); !ok || rec.Kind != shard.KindRedeem {
 		return HistoryError(r.C, err)
 	}
@@ -61,7 +64,7 @@ func (r *Redemption) render(reply *shard.Reply, out *wire.Redemption) error {
 	if r.C.Minimal {
 		err = r.fillBrief(reply.Replayed, out)
 	} else {
-		err = r.E.fillRedemption(out, r.C, r.group, rec, &r.Parts[0].Look)
+		err = r.E.fillRedemption(out, r.C, r.group, rec, r.Codes[0].Look)
 	}
 	out.Replayed = reply.Replayed
 	return err
@@ -70,12 +73,9 @@ func (r *Redemption) render(reply *shard.Reply, out *wire.Redemption) error {
 // fillBrief renders what wire's AppendMinimal writes and looks up nothing else.
 // TestBriefIsAPartOfTheWhole holds the two answers together.
 func (r *Redemption) fillBrief(replayed bool, out *wire.Redemption) error {
-	e, rec := r.E, &r.record
+	e, rec := r.E, &r.buf.record
 	id, ofOrder, voucher, code := r.names()
-	more := r.brief
-	if more == nil {
-		more = new(briefParts)
-	}
+	more := new(briefParts)
 	*out = wire.Redemption{
 		ID: id, Object: "redemption",
 		Result: wire.ResultSuccess, Status: wire.StatusSucceeded,
@@ -120,18 +120,18 @@ type briefParts struct {
 // names writes the ids of the redemption, its order and the voucher, and the code into one
 // string and cuts it.
 func (r *Redemption) names() (id, order, voucher, code string) {
-	e, rec := r.E, &r.record
-	b := e.appendKnownID(r.buffers.said[:0], rec)
+	e, rec := r.E, &r.buf.record
+	b := e.appendKnownID(r.buf.said[:0], rec)
 	idEnd := len(b)
 	if r.req.Order != nil && r.req.Order.ID == "" {
 		b = e.core.Secret.AppendID(b, coupon.PrefixOrder, rec.OrderID())
 	}
 	orderEnd := len(b)
-	v := &r.Parts[0].Look.View // the record is of this code, whose id and text never change
+	v := &r.Codes[0].Look.View // the record is of this code, whose id and text never change
 	b = e.core.Secret.AppendID(b, coupon.PrefixVoucher, v.ID)
 	voucherEnd := len(b)
 	b = append(b, v.Code...)
-	r.buffers.said = b
+	r.buf.said = b
 	all := string(b)
 	return all[:idEnd], all[idEnd:orderEnd], all[orderEnd:voucherEnd], all[voucherEnd:]
 }

@@ -27,16 +27,16 @@ type storedOrder struct {
 
 // withPlaces notes which redemption comes first in answers, and which next, where cards have paid later than they stand
 // in the request.
-func (r *Redemption) withPlaces(details []byte) []byte {
-	places := make([]byte, len(r.chosen))
+func (ev *Evaluation) withPlaces(details []byte) []byte {
+	places := make([]byte, len(ev.chosen))
 	for i := range places {
 		places[i] = byte(i)
 	}
-	if places = inRequest(places, r.chosen); slices.IsSorted(places) {
+	if places = inRequest(places, ev.chosen); slices.IsSorted(places) {
 		return details
 	}
-	r.buffers.details = shard.AppendDetail(details, shard.TagPlaces, places)
-	return r.buffers.details
+	ev.buf.details = shard.AppendDetail(details, shard.TagPlaces, places)
+	return ev.buf.details
 }
 
 // inRequest are the places of the redemptions in the order in which answers have them.
@@ -99,14 +99,11 @@ func orderFor(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []b
 }
 
 // answerSeveral answers a request for several codes from its records.
-func (r *Redemption) answerSeveral(reply *shard.Reply, out *wire.RedeemResponse) error {
-	rec, g := &r.record, r.group
-	if ok, err := Record(g, reply.Seq, rec); !ok {
-		return HistoryError(r.C, err)
-	}
+func (r *Redemption) answerSeveral(rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
+	g := r.group
 	s, err := readOrder(g, rec)
 	if err == nil {
-		err = r.E.fillStack(out, r.C, g, s, reply.Replayed)
+		err = r.E.fillStack(out, r.C, g, s, replayed)
 	}
 	if err != nil {
 		return core.AsWire(r.C, err)

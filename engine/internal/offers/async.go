@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
-	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -48,7 +47,6 @@ func (e *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemR
 		return false, e.redeemSold(ctx, &c, req, out)
 	}
 	r := e.NewRedemption(&c, req)
-	r.began = time.Now()
 	if err := r.Begin(ctx); err != nil {
 		defer r.Release()
 		return false, r.failed(err)
@@ -60,7 +58,7 @@ func (e *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemR
 		}
 	}
 	defer r.Release()
-	return false, r.conclude(&reply, err, out)
+	return false, r.finish(&reply, err, out)
 }
 
 // Wave is some requests that arrived together. It must be ended.
@@ -78,7 +76,7 @@ func (r *Redemption) submit(ctx context.Context, out *wire.RedeemResponse, to An
 	}
 	r.Async = async{ctx, out, to}
 	if err := r.E.core.Submit(ctx, r.group, cmd, r); err != nil {
-		return r.landed(err)
+		return r.endCommit(err)
 	}
 	return nil
 }
@@ -87,7 +85,7 @@ func (r *Redemption) submit(ctx context.Context, out *wire.RedeemResponse, to An
 func (r *Redemption) OnResult(reply shard.Reply, _ raftstore.Commit, err error) {
 	r.E.core.Gate.Leave()
 	defer recovered(r.Async.To)
-	err = r.landed(err)
+	err = r.endCommit(err)
 	done := reply.Outcome != coupon.Stale && reply.Outcome != coupon.Reevaluate
 	if err == nil && done {
 		done, err = r.Settle(r.Async.Ctx, &reply)
@@ -120,7 +118,7 @@ func recovered(to Answered) {
 
 // tell answers, and lets go of the redemption.
 func (r *Redemption) tell(reply *shard.Reply, err error) {
-	err = r.conclude(reply, err, r.Async.Out)
+	err = r.finish(reply, err, r.Async.Out)
 	to := r.Async.To
 	r.Release()
 	to.Answered(err)

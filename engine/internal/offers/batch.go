@@ -26,12 +26,11 @@ func (e *Offers) RedeemBatch(ctx context.Context, c core.Call, req *wire.BatchRe
 			return err
 		}
 	}
-	b := newBatch(e, len(req.Redemptions), c.Minimal)
+	n := len(req.Redemptions)
+	b := &batch{e: e, items: make([]batchItem, n), answers: make([]wire.Redemption, n)}
 	v := e.core.Catalog.View()
-	p := ProjectOf(&c, v)
 	for i := range b.items {
-		b.items[i].call = c
-		b.find(&b.items[i], p, &req.Redemptions[i])
+		b.items[i].r, b.items[i].err = b.resolve(c, v, &req.Redemptions[i])
 	}
 	b.lookAhead()
 	for i := range b.items {
@@ -40,13 +39,13 @@ func (e *Offers) RedeemBatch(ctx context.Context, c core.Call, req *wire.BatchRe
 	b.createCustomers(ctx)
 	for i := range b.items {
 		if it := &b.items[i]; it.ready && it.cmd == nil && it.err == nil {
-			it.prepareCommand(ctx)
+			it.cmd, it.err = it.r.Prepare(ctx)
 		}
 	}
 	b.proposeAll(ctx)
 	out.Results = out.Results[:0]
 	for i := range b.items {
-		out.Results = append(out.Results, b.finish(ctx, i))
+		out.Results = append(out.Results, b.finish(ctx, &c, i))
 		if r := b.items[i].r; r != nil {
 			r.Release()
 		}
@@ -54,76 +53,45 @@ func (e *Offers) RedeemBatch(ctx context.Context, c core.Call, req *wire.BatchRe
 	return nil
 }
 
-// batch is a request with many items. What an item needs from one step to the next is
-// kept small: a hundred of them, beside those of other batches, have to find room in
-// the processor's cache.
+// batch is an in-flight request with many independent redemptions.
 type batch struct {
 	e       *Offers
 	items   []batchItem
 	answers []wire.Redemption
-	parts   []briefParts // of brief answers; nil for whole ones
-	folded  []byte       // the texts of codes as they are compared
-	codes   []byte       // and as they were issued
-	cmds    []byte       // commands; they belong to the log until it has answered
 }
 
-// batchItem is one item on its way: settled by err or reply, or a command that
-// waits for the others of its shard.
+// batchItem is one redemption of a batch.
 type batchItem struct {
-	call  core.Call
-	req   *wire.RedeemRequest
-	ref   codeRef
-	r     *Redemption // nil while the item can do without one
-	id    coupon.ID   // of the code, where r was put down
-	code  []byte      // the same
+	r     *Redemption // nil if the item is invalid
 	cmd   []byte
 	reply shard.Reply
 	err   error
-	ready bool // nothing refuses it: a command is to be made
-	again bool // the shard asked for another look
+	ready bool // it must be committed
+	again bool // the shard asked for another attempt
 }
 
-// Bytes to begin with for each item: longer ones make the buffers grow.
-const (
-	batchCodeBytes    = 24
-	batchCommandBytes = 192
-)
-
-func newBatch(e *Offers, n int, minimal bool) *batch {
-	texts := make([]byte, 2*n*batchCodeBytes)
-	b := &batch{e: e, items: make([]batchItem, n), answers: make([]wire.Redemption, n),
-		folded: texts[: 0 : n*batchCodeBytes], codes: texts[n*batchCodeBytes:][:0], cmds: make([]byte, 0, n*batchCommandBytes)}
-	if minimal {
-		b.parts = make([]briefParts, n)
-	}
-	return b
-}
-
-// find says which code an item means.
-func (b *batch) find(it *batchItem, p *catalog.Project, item *wire.BatchItem) {
+// resolve validates an item and locates its code.
+func (b *batch) resolve(c core.Call, v catalog.View, item *wire.BatchItem) (*Redemption, error) {
 	switch {
 	case item.Invalid != nil:
-		it.err = core.AsWire(&it.call, item.Invalid)
-		return
+		return nil, core.AsWire(&c, item.Invalid)
 	case item.Dry || item.Now != 0:
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "dry", "Batches do not support dry runs; use POST /v1/redemptions")
-		return
+		return nil, core.Field(&c, wire.KeyNotSupported, "dry", "Batches do not support dry runs; use POST /v1/redemptions")
 	case item.Sold:
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "sold", "is only supported by POST /v1/redemptions")
-		return
+		return nil, core.Field(&c, wire.KeyNotSupported, "sold", "is only supported by POST /v1/redemptions")
 	case len(item.Redeemables) > 0 && item.Redeemables[0].Object == wire.ObjectPromotionStack:
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "redeemables[0].object", "Each batch item must redeem exactly one voucher or promotion tier")
-		return
+		return nil, core.Field(&c, wire.KeyNotSupported, "redeemables[0].object", "Each batch item must redeem exactly one voucher or promotion tier")
 	case len(item.Redeemables) == 0:
-		it.err = core.NamesNothing(&it.call)
-		return
+		return nil, core.NamesNothing(&c)
+	case len(item.Redeemables) > 1:
+		return nil, core.Field(&c, wire.KeyNotSupported, "redeemables[1]", "Each batch item must redeem exactly one voucher")
 	}
-	it.call.Key, it.req = item.IdempotencyKey, &item.RedeemRequest
-	it.ref = b.e.refOf(p, &item.Redeemables[0], b.folded[len(b.folded):])
-	if n := len(b.folded) + len(it.ref.Query.Folded); n <= cap(b.folded) {
-		b.folded = b.folded[:n]
-	}
-	it.ref.expect()
+	c.Key = item.IdempotencyKey
+	r := b.e.NewRedemption(&c, &item.RedeemRequest)
+	r.useView(v)
+	err := r.findCodes()
+	r.Codes[0].Ref.expect()
+	return r, err
 }
 
 // lookAhead has the codes of all items come near before the first is looked at: each
@@ -133,8 +101,8 @@ func (b *batch) lookAhead() {
 	for _, g := range b.e.core.Shards {
 		hashes = hashes[:0]
 		for i := range b.items {
-			if it := &b.items[i]; it.ref.Group == g && !it.ref.Query.ByPlace {
-				hashes = append(hashes, it.ref.Query.Hash)
+			if r := b.items[i].r; r != nil && r.group == g && !r.Codes[0].Ref.Query.ByPlace {
+				hashes = append(hashes, r.Codes[0].Ref.Query.Hash)
 			}
 		}
 		g.State.Prefetch(hashes)
@@ -147,61 +115,14 @@ func (b *batch) decide(ctx context.Context, it *batchItem) {
 	if it.err != nil {
 		return
 	}
-	if it.err = b.pickUp(it); it.err != nil {
-		return
-	}
-	if len(it.req.Redeemables) > 1 {
-		it.err = core.Field(&it.call, wire.KeyNotSupported, "redeemables[1]", "Each batch item must redeem exactly one voucher")
+	if it.err = it.r.identify(); it.err != nil {
 		return
 	}
 	var known bool
 	it.reply, known, it.err = it.r.Decide(ctx)
 	it.ready = !known
-	if it.ready && it.r.customer.Said == nil && it.r.isOneRead() {
-		it.prepareCommand(ctx)
-		b.putDown(it)
-	}
-}
-
-// pickUp lends the item a redemption that has gone as far as step 4.
-func (b *batch) pickUp(it *batchItem) error {
-	if err := b.lend(it); err != nil {
-		return err
-	}
-	it.r.View = b.e.core.Catalog.View()
-	it.r.project = ProjectOf(it.r.C, it.r.View)
-	return it.r.identify()
-}
-
-// lend lends the item a redemption that knows what was put down.
-func (b *batch) lend(it *batchItem) error {
-	it.r = b.e.NewRedemption(&it.call, it.req)
-	it.r.Parts = it.r.Alone[:]
-	err := it.r.addCode(0, it.ref)
-	v := &it.r.Parts[0].Look.View
-	v.ID, v.Code = it.id, it.code
-	return err
-}
-
-// putDown keeps of the redemption what the answer needs, and leaves its memory, which is
-// near now, to the next item.
-func (b *batch) putDown(it *batchItem) {
-	if it.cmd == nil {
-		return
-	}
-	v, from := &it.r.Parts[0].Look.View, len(b.codes)
-	b.codes = append(b.codes, v.Code...)
-	it.id, it.code = v.ID, b.codes[from:len(b.codes):len(b.codes)]
-	from = len(b.cmds)
-	b.cmds = append(b.cmds, it.cmd...)
-	it.cmd = b.cmds[from:len(b.cmds):len(b.cmds)]
-	it.r.Release()
-	it.r = nil
-}
-
-func (it *batchItem) prepareCommand(ctx context.Context) {
-	if it.err = it.r.ready(ctx); it.err == nil {
-		it.cmd, it.err = it.r.Command()
+	if it.ready && it.r.customer.Said == nil {
+		it.cmd, it.err = it.r.Prepare(ctx)
 	}
 }
 
@@ -212,7 +133,7 @@ func (b *batch) proposeAll(ctx context.Context) {
 		var of []*batchItem
 		for i := range b.items {
 			it := &b.items[i]
-			if it.cmd != nil && it.ref.Group == g {
+			if it.cmd != nil && it.r.group == g {
 				cmds = append(cmds, it.cmd)
 				of = append(of, it)
 			}
@@ -242,45 +163,22 @@ func (b *batch) proposeSome(ctx context.Context, g *core.ShardGroup, cmds [][]by
 	_, err := b.e.core.ProposeAll(ctx, g, cmds, replies)
 	for i, it := range of {
 		if err != nil {
-			if it.r != nil {
-				it.r.buffers.command = nil // the log may still hold it
-			}
-			it.err = core.Replication(&it.call, err)
+			it.err = it.r.endCommit(err)
 			continue
 		}
 		it.reply = replies[i]
-		b.settle(ctx, it)
+		done, err := it.r.Settle(ctx, &it.reply)
+		it.err, it.again = err, !done
 	}
-}
-
-// settle reads the shard's answer. What is no success needs all that is known of the code.
-func (b *batch) settle(ctx context.Context, it *batchItem) {
-	if it.r == nil {
-		if it.reply.Outcome == coupon.OK && !it.reply.Replayed {
-			return
-		}
-		if it.err = b.pickUp(it); it.err != nil {
-			return
-		}
-		it.ref.Look(&it.r.Parts[0].Look)
-	}
-	done, err := it.r.Settle(ctx, &it.reply)
-	it.err, it.again = err, !done
 }
 
 // finish renders one item. What the shard wants to see again goes the single way.
-func (b *batch) finish(ctx context.Context, i int) wire.BatchResult {
+func (b *batch) finish(ctx context.Context, c *core.Call, i int) wire.BatchResult {
 	it := &b.items[i]
 	if it.err == nil && it.again {
 		it.reply, it.err = it.r.Run(ctx)
 	}
 	if it.err == nil {
-		if it.r == nil {
-			b.lend(it)
-		}
-		if b.parts != nil {
-			it.r.brief = &b.parts[i]
-		}
 		red := &b.answers[i]
 		if it.err = it.r.render(&it.reply, red); it.err == nil {
 			b.e.Metrics.redeemed(it.reply.Replayed)
@@ -292,7 +190,7 @@ func (b *batch) finish(ctx context.Context, i int) wire.BatchResult {
 	}
 	var refused *wire.Error
 	if !errors.As(b.e.Metrics.refused(it.err), &refused) {
-		refused = core.AsWire(&it.call, it.err)
+		refused = core.AsWire(c, it.err)
 	}
 	return wire.BatchResult{Status: refused.Code, Error: refused}
 }

@@ -21,7 +21,7 @@ func (b *batch) createCustomers(ctx context.Context) {
 		var of []*CustomerRef
 		for i := range b.items {
 			it := &b.items[i]
-			if !it.ready || it.r == nil || !it.r.customer.createdApart(it.r.group, it.r.hasTexts()) || it.r.customer.group != g || seen[it.r.customer.Source] {
+			if !it.ready || it.r.ev == nil || !it.r.customer.createdApart(it.r.group, it.r.ev.hasTexts()) || it.r.customer.group != g || seen[it.r.customer.Source] {
 				continue
 			}
 			seen[it.r.customer.Source] = true

@@ -83,33 +83,33 @@ func limitOfBranch(all []catalog.Limit, l *catalog.Limit, branch string) *catalo
 }
 
 // findSpot finds where the caller is, in the catalog that the request is evaluated with.
-func (r *Redemption) findSpot() (err error) {
-	r.at, err = r.E.core.SpotOf(r.C, r.View)
-	r.branch, _ = spotIDs(r.View, r.at)
+func (ld *loader) findSpot() (err error) {
+	ld.at, err = ld.E.core.SpotOf(ld.C, ld.View)
+	ld.branch, _ = spotIDs(ld.View, ld.at)
 	return err
 }
 
 // isElsewhere reports a code that does not hold where the caller is. A customer on her own page, and the check of a
 // campaign, are nowhere yet. What a list brings back after a restore has happened.
-func (r *Redemption) isElsewhere(p *part) bool {
-	if p.campaign == nil || len(p.campaign.Branches) == 0 || r.tried != nil || r.isPast || r.listed() != nil {
+func (ld *loader) isElsewhere(p *redeemable) bool {
+	if p.campaign == nil || len(p.campaign.Branches) == 0 || ld.assume.Campaign != nil || ld.req.Past || ld.listed() != nil {
 		return false
 	}
-	if shopper := core.AsShopper(r.C); shopper != nil && shopper.Entered && r.Reads {
+	if shopper := core.AsShopper(ld.C); shopper != nil && shopper.Entered && ld.readOnly {
 		return false
 	}
-	if r.anySale {
-		open, _ := r.branchNames(p.campaign)
+	if ld.assume.AnyChannel {
+		open, _ := ld.branchNames(p.campaign)
 		return len(open) == 0
 	}
-	return !slices.Contains(p.campaign.Branches, r.branch)
+	return !slices.Contains(p.campaign.Branches, ld.branch)
 }
 
 // branchNames are those of the open branches of a campaign, and of the closed ones.
-func (r *Redemption) branchNames(m *catalog.Campaign) (open, closed []string) {
+func (in *input) branchNames(m *catalog.Campaign) (open, closed []string) {
 	for _, id := range m.Branches {
-		d, _ := r.View.DocumentByRef(m.Project, catalog.DocumentBranch, id)
-		if branch := r.E.core.SpotContent(d); branch.Closed {
+		d, _ := in.View.DocumentByRef(m.Project, catalog.DocumentBranch, id)
+		if branch := in.E.core.SpotContent(d); branch.Closed {
 			closed = append(closed, branch.Name)
 		} else {
 			open = append(open, branch.Name)
@@ -119,8 +119,8 @@ func (r *Redemption) branchNames(m *catalog.Campaign) (open, closed []string) {
 }
 
 // whereItHolds names the open branches of a campaign.
-func (r *Redemption) whereItHolds(m *catalog.Campaign) string {
-	names, _ := r.branchNames(m)
+func (in *input) whereItHolds(m *catalog.Campaign) string {
+	names, _ := in.branchNames(m)
 	if len(names) == 0 {
 		return "This code is only valid at stores that are closed"
 	}

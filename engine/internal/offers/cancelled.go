@@ -11,12 +11,12 @@ import (
 // written down as cancelled, whatever the request says of it.
 
 // isCancelled reports an order that redeems nothing: it is over.
-func (r *Redemption) isCancelled() bool { return r.cancelled || saysCancelled(r.req) }
+func (in *input) isCancelled() bool { return in.cancelled || saysCancelled(in.req) }
 
 // isOverFor reports an answer that was another key's, of an order that is cancelled: whoever comes with a
 // new key wants to redeem.
-func (r *Redemption) isOverFor(rec *shard.Record) bool {
-	return r.id.IsKeyed() && rec.Key != r.id.Key && r.isCancelled() && !r.isPast
+func (ld *loader) isOverFor(rec *shard.Record) bool {
+	return ld.id.IsKeyed() && rec.Key != ld.id.Key && ld.isCancelled() && !ld.req.Past
 }
 
 func saysCancelled(req *wire.RedeemRequest) bool {
@@ -24,46 +24,46 @@ func saysCancelled(req *wire.RedeemRequest) bool {
 }
 
 // readCancelled finds out whether the shop has cancelled the order of the request.
-func (r *Redemption) readCancelled(ctx context.Context) error {
-	r.cancelled = false
-	for i, g := range r.E.core.Shards {
-		if r.req.Order == nil || !g.State.HasCancelled() {
+func (ld *loader) readCancelled(ctx context.Context) error {
+	ld.cancelled = false
+	for i, g := range ld.E.core.Shards {
+		if ld.req.Order == nil || !g.State.HasCancelled() {
 			continue
 		}
-		name, err := r.orderName()
+		name, err := ld.orderName()
 		if len(name) == 0 || err != nil {
 			return err
 		}
-		seq, maybe := g.State.MaybeCancelled(r.project.Ordinal, name)
+		seq, maybe := g.State.MaybeCancelled(ld.project.Ordinal, name)
 		if !maybe {
 			continue
 		}
-		if err := r.E.Views.WaitFor(ctx, i, seq); err != nil {
-			return ViewError(r.C, err)
+		if err := ld.E.Views.WaitFor(ctx, i, seq); err != nil {
+			return ViewError(ld.C, err)
 		}
-		found, err := r.E.Views.Order(r.project.Ordinal, name)
+		found, err := ld.E.Views.Order(ld.project.Ordinal, name)
 		if err != nil {
-			return ViewError(r.C, err)
+			return ViewError(ld.C, err)
 		}
 		if found.Sale.Seq == 0 {
 			continue
 		}
 		var sale shard.Record
-		if ok, err := Record(r.E.core.Shards[found.Sale.Shard], found.Sale.Seq, &sale); !ok {
-			return HistoryError(r.C, err)
+		if ok, err := Record(ld.E.core.Shards[found.Sale.Shard], found.Sale.Seq, &sale); !ok {
+			return HistoryError(ld.C, err)
 		}
-		r.cancelled = sale.IsCancelled()
+		ld.cancelled = sale.IsCancelled()
 		return nil
 	}
 	return nil
 }
 
 // cancelledOrder says where it is said that the order is cancelled.
-func (r *Redemption) cancelledOrder() (field, details string) {
+func (in *input) cancelledOrder() (field, details string) {
 	switch {
-	case saysCancelled(r.req):
+	case saysCancelled(in.req):
 		return "order.status", "The order is cancelled"
-	case r.req.Order.SourceID != "":
+	case in.req.Order.SourceID != "":
 		field = "order.source_id"
 	default:
 		field = "order.id"

@@ -60,7 +60,7 @@ func (c *cart) isForeign() bool { return c.has && c.currency != c.home }
 // projectCurrency is the project's, looked up once for many requests.
 func (c *cart) projectCurrency(p *catalog.Project) coupon.Currency {
 	if c.read != p.Currency {
-		c.home, _ = coupon.ParseCurrency(p.Currency) // the catalog has only known ones
+		c.home = homeCurrency(p)
 		c.read = p.Currency
 	}
 	return c.home
@@ -96,16 +96,22 @@ func toItem(w *wire.OrderItem) promo.Item {
 
 // PriceOrder is an order before any code, with the prices of its products. It is not kept.
 func (e *Offers) PriceOrder(ctx context.Context, c core.Call, order *wire.Order) (*wire.OrderCalculated, error) {
-	r := e.NewRedemption(&c, &wire.RedeemRequest{Order: order})
-	defer r.Release()
-	if err := r.BeginOffers(ctx); err != nil {
+	q, err := e.NewQualifier(ctx, &c, &wire.RedeemRequest{Order: order}, Assumptions{})
+	if err != nil {
 		return nil, err
 	}
-	r.knowLines()
-	r.cart.fill(r.project, r.order)
-	if r.priced = r.stack.Start(r.cart.orNil()); r.priced != coupon.OK {
-		return nil, core.Refused(&c, r.priced, "The order needs an amount, or items with prices")
+	defer q.Release()
+	ev := newEvaluation(&q.input)
+	defer ev.release()
+	if ev.price() != coupon.OK {
+		return nil, core.Refused(&c, ev.priced, "The order needs an amount, or items with prices")
 	}
-	out, err := r.steps().Whole()
+	out, err := ev.steps().Whole()
 	return out, OrNil(&c, err)
+}
+
+// homeCurrency returns the project's currency.
+func homeCurrency(p *catalog.Project) coupon.Currency {
+	currency, _ := coupon.ParseCurrency(p.Currency) // the catalog stores only valid ones
+	return currency
 }

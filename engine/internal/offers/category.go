@@ -129,13 +129,13 @@ func categoryNames(c *core.Call, v catalog.View, list wire.Opt[[]string]) wire.O
 
 // placeOf is where codes of a category stand among the others: first the categories of the
 // project's hierarchy, then those with one of their own, and last what has none.
-func (r *Redemption) placeOf(category string) int64 {
-	order := r.rules.CategoryHierarchy
+func (in *input) placeOf(category string) int64 {
+	order := in.rules.CategoryHierarchy
 	if i := slices.Index(order, category); i >= 0 {
 		return int64(i)
 	}
-	if category != "" && r.View.HasDocuments() {
-		if d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentCategory, category); ok {
+	if category != "" && in.View.HasDocuments() {
+		if d, ok := in.View.DocumentByRef(in.project.Ordinal, catalog.DocumentCategory, category); ok {
 			return int64(len(order)) + renderCategory(d).Hierarchy
 		}
 	}

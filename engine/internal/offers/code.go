@@ -20,22 +20,19 @@ type codeRef struct {
 	imagined *catalog.Campaign
 }
 
-// findCodes finds what the request names.
-func (r *Redemption) findCodes() error {
-	if err := r.spread(); err != nil {
+// findCodes locates the request's codes.
+func (ld *loader) findCodes() error {
+	if err := ld.spread(); err != nil {
 		return err
 	}
-	r.group, r.Parts, r.sorted, r.chosen = nil, r.Alone[:], r.sorted[:0], r.chosen[:0]
-	if n := len(r.wanted); n != 1 {
-		r.Parts = make([]part, n)
-	}
-	folded := r.buffers.folded
-	for i := range r.Parts {
-		ref := r.E.refOf(r.project, &r.wanted[i], folded)
+	ld.group, ld.Codes = nil, ld.buf.newCodes(len(ld.wanted))
+	folded := ld.buf.folded
+	for i := range ld.Codes {
+		ref := ld.E.refOf(ld.project, &ld.wanted[i], folded)
 		if i == 0 && ref.Known && !ref.Query.ByPlace {
-			r.buffers.folded = ref.Query.Folded
+			ld.buf.folded = ref.Query.Folded
 		}
-		if err := r.addCode(i, ref); err != nil {
+		if err := ld.addCode(i, ref); err != nil {
 			return err
 		}
 		folded = nil
@@ -45,17 +42,16 @@ func (r *Redemption) findCodes() error {
 
 // addCode takes note of one code. All live on one shard, or there is no one step that could
 // use them together.
-func (r *Redemption) addCode(i int, ref codeRef) error {
-	p := &r.Parts[i]
-	p.asked, p.Ref, p.check, p.take, p.skip = &r.wanted[i], ref, shard.Check{}, 0, ""
+func (ld *loader) addCode(i int, ref codeRef) error {
+	p := &ld.Codes[i]
+	p.index, p.asked, p.Ref = i, &ld.wanted[i], ref
 	p.Look.View, p.Look.HasReceipt = shard.CodeView{}, false // nothing was looked at yet
-	r.sorted, r.chosen = append(r.sorted, p), append(r.chosen, p)
 	switch {
 	case !ref.Known:
-	case r.group == nil:
-		r.group = ref.Group
-	case r.group != ref.Group:
-		return core.Field(r.C, wire.KeyNotSupported, r.place(i),
+	case ld.group == nil:
+		ld.group = ref.Group
+	case ld.group != ref.Group:
+		return core.Field(ld.C, wire.KeyNotSupported, ld.place(i),
 			"is on a different shard than the preceding vouchers; stacking across shards is not supported")
 	}
 	return nil

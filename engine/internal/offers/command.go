@@ -10,39 +10,57 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Command encodes what is proposed, if one entry can hold it. The slice belongs to the log
-// until it has answered; after an error for good.
-func (r *Redemption) Command() ([]byte, error) {
-	q, err := r.proposal()
+// Command encodes the evaluation as a shard command. The log owns the slice until the commit ends.
+func (co *checkout) Command() ([]byte, error) {
+	q, err := co.commandBody()
 	if err != nil {
 		return nil, err
 	}
-	id := r.id
-	if r.session.reserves() {
-		id = core.Identity{} // reserving twice is reserving once
+	h := co.commandHeader(q)
+	if co.req.Past {
+		h.Kind = shard.KindPast
+		return co.setCommand(shard.AppendOrder(shard.AppendHeader(co.buf.command[:0], &h), q))
 	}
-	h := r.E.core.Header(r.C, shard.KindOrder, r.anchor.slot, id, r.View.Index())
-	h.Seen, h.At = r.seen, r.at
-	h.Flags |= r.pastFlag()
-	r.markListed(&h)
-	if r.cart.isForeign() {
+	return co.setCommand(shard.AppendUse(co.buf.command[:0], &h, q))
+}
+
+// setCommand keeps the buffer of cmd for reuse, and checks that cmd fits in a log entry.
+func (co *checkout) setCommand(cmd []byte) ([]byte, error) {
+	co.buf.command = cmd
+	if n := len(cmd); n > CommandBytesMax {
+		return nil, core.Fail(co.C, wire.KeyPayloadTooLarge, fmt.Sprintf("The vouchers and their per-item discounts take %d KiB; the limit is %d. Use fewer vouchers or items", n>>10, CommandBytesMax>>10))
+	}
+	return cmd, nil
+}
+
+// commandHeader lists the preconditions of the evaluation, which the shard verifies.
+func (co *checkout) commandHeader(q *shard.Order) shard.Header {
+	id := co.id
+	if co.session.reserves() {
+		id = core.Identity{} // reservations are idempotent by themselves
+	}
+	h := co.E.core.Header(co.C, shard.KindOrder, co.anchor.slot, id, co.View.Index())
+	h.Seen, h.At = co.seen, co.at
+	h.Flags |= co.pastFlag()
+	co.markListed(&h)
+	if co.ev.cart.isForeign() {
 		h.Flags |= shard.FlagForeign
 	}
-	if r.paid.stack.checked {
+	if co.paid.stack.checked {
 		h.Flags |= shard.FlagPaid
 	}
-	if r.paid.asked || r.known.asked || r.spendsOnce() {
+	if co.paid.asked || co.known.asked || co.spendsOnce() {
 		h.Flags |= shard.FlagPaid
-		if h.Flags&shard.FlagDerived == 0 && r.namesCard() { // by which it is found again, see paidUnseen
+		if h.Flags&shard.FlagDerived == 0 && co.namesCard() { // indexes the payment for paidUnseen
 			h.Flags |= shard.FlagOrder
 		}
 	}
-	for _, p := range r.chosen {
+	for _, p := range co.ev.chosen {
 		if p.use.Keeps {
 			continue
 		}
 		if p.use.GiftAsked > p.use.GiftMax {
-			h.Flags |= shard.FlagNeeds // elsewhere it would change nothing
+			h.Flags |= shard.FlagNeeds
 		}
 		h.ValidFrom, h.ValidUntil = max(h.ValidFrom, p.from), min(h.ValidUntil, p.until)
 		for _, l := range p.limits {
@@ -53,58 +71,48 @@ func (r *Redemption) Command() ([]byte, error) {
 			h.ValidFrom, h.ValidUntil = max(h.ValidFrom, l.within.From), min(h.ValidUntil, l.within.Until)
 		}
 	}
-	r.encryptTexts(q)
-	switch {
-	case r.isPast:
-		h.Kind = shard.KindPast
-		r.buffers.command = shard.AppendOrder(shard.AppendHeader(r.buffers.command[:0], &h), q)
-	case r.replaces == nil:
-		r.buffers.command = shard.AppendUse(r.buffers.command[:0], &h, q)
-	default:
-		h.Flags |= r.replaces.guard
-		all, err := r.replaces.command(r.C, q)
-		if err != nil {
-			return nil, err
-		}
-		if h.Kind = shard.KindReplace; r.replaces.order.IsNumbered() {
-			h.Flags |= shard.FlagOrder // by which it is found again
-		}
-		r.buffers.command = shard.AppendReplace(shard.AppendHeader(r.buffers.command[:0], &h), all)
+	return h
+}
+
+// commandBody returns the body of the command, in the evaluation's memory.
+func (co *checkout) commandBody() (*shard.Order, error) {
+	q, err := co.ev.proposal()
+	if err != nil {
+		return nil, err
 	}
-	if n := len(r.buffers.command); n > CommandBytesMax {
-		return nil, core.Fail(r.C, wire.KeyPayloadTooLarge, fmt.Sprintf("The vouchers and their per-item discounts take %d KiB; the limit is %d. Use fewer vouchers or items", n>>10, CommandBytesMax>>10))
-	}
-	return r.buffers.command, nil
+	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.shares
+	co.ev.encryptTexts(q)
+	co.storedLines = co.ev.storedLines
+	return q, nil
 }
 
 // proposal is what is proposed. One code leaves one record with all that the request said;
 // of several each leaves what it did, and the order's own record what the request said.
-func (r *Redemption) proposal() (*shard.Order, error) {
-	q := &r.body
-	*q = shard.Order{Project: r.project.Ordinal, Anchor: r.anchor.ordinal(), Name: r.anchor.name,
-		Customer: r.customer.ID, NewCustomer: r.customer.Create, Session: r.session.name, Shared: r.shares, Parts: q.Parts[:0]}
-	if r.session.reserves() {
-		q.ReserveUntil, q.SessionsMax, q.Paying = r.Now+r.lasts(), uint32(r.session.most), r.session.paying
+func (ev *Evaluation) proposal() (*shard.Order, error) {
+	q := &ev.body
+	*q = shard.Order{Project: ev.project.Ordinal, Customer: ev.customer.ID, NewCustomer: ev.customer.Create, Session: ev.session.name, Parts: q.Parts[:0]}
+	if ev.session.reserves() {
+		q.ReserveUntil, q.SessionsMax, q.Paying = ev.Now+ev.lasts(), uint32(ev.session.most), ev.session.paying
 	}
-	result, err := r.ownResult()
+	result, err := ev.ownResult()
 	if err != nil {
 		return nil, err
 	}
 	if result.HasOrder {
-		q.Amount, q.Currency = result.InitialAmount, r.cart.currency.Numeric()
+		q.Amount, q.Currency = result.InitialAmount, ev.cart.currency.Numeric()
 	}
-	if !r.several() {
-		p := r.chosen[0]
+	if !ev.several() {
+		p := ev.chosen[0]
 		q.Amount = result.Amount
 		if !p.Look.View.IsGift || p.pays() {
-			p.use.Lines = r.lineShares(result)
+			p.use.Lines = ev.lineShares(result)
 		}
-		p.use.Details = r.withPast(withFormer(r.C, r.withTaken(p.withReward(r.withTier(r.withDiscount(r.detailsOf(result), p, result), p)))))
-		p.use.Details = r.withAdded(p, result)
-	} else if err := r.recordSteps(q); err != nil {
+		p.use.Details = ev.withPast(withFormer(ev.C, ev.withTaken(p.withReward(ev.withTier(ev.withDiscount(ev.detailsOf(result), p, result), p)))))
+		p.use.Details = ev.withAdded(p, result)
+	} else if err := ev.recordSteps(q); err != nil {
 		return nil, err
 	}
-	for _, p := range r.chosen {
+	for _, p := range ev.chosen {
 		if p.takesMore() {
 			q.Parts = append(q.Parts, p.proposed())
 		}
@@ -113,19 +121,19 @@ func (r *Redemption) proposal() (*shard.Order, error) {
 }
 
 // recordSteps fills in the details of several codes.
-func (r *Redemption) recordSteps(q *shard.Order) error {
+func (ev *Evaluation) recordSteps(q *shard.Order) error {
 	// The lines as they came: what was done to them is in the steps.
-	if refusal := promo.Replay(r.cart.orNil(), nil, &r.cart.plain); refusal != coupon.OK {
-		return core.Refused(r.C, refusal, "")
+	if refusal := promo.Replay(ev.cart.orNil(), nil, &ev.cart.plain); refusal != coupon.OK {
+		return core.Refused(ev.C, refusal, "")
 	}
-	q.Details = r.withChange(r.withPlaces(r.withTaken(r.appendLeftOut(r.detailsOf(&r.cart.plain)))))
-	steps := r.ownSteps()
-	for i, p := range r.chosen {
+	q.Details = ev.withChange(ev.withPlaces(ev.withTaken(ev.appendLeftOut(ev.detailsOf(&ev.cart.plain)))))
+	steps := ev.ownSteps()
+	for i, p := range ev.chosen {
 		p.use.Details = nil
-		if r.req.Order != nil { // by which lists find it
-			p.use.Details = r.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(r.req.Order.SourceID)))
+		if ev.req.Order != nil { // by which lists find it
+			p.use.Details = ev.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
 		}
-		p.use.Details = p.keepPast(p.withReward(r.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
+		p.use.Details = p.keepPast(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ func (e *Offers) paysPerRequest(p *catalog.Project) bool {
 	return p.IdempotencySource != core.SourceOrder && e.core.IsLegacy(p)
 }
 
-func (r *Redemption) paysPerRequest() bool { return r.E.paysPerRequest(r.project) }
+func (in *input) paysPerRequest() bool { return in.E.paysPerRequest(in.project) }
 
 // areParcels reports whether the card payments of an order were for separate parts of it: they
 // have different lines, or together exceed the largest order amount. Each is then returned on its

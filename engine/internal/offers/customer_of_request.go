@@ -306,12 +306,14 @@ func (e *Offers) FindCustomer(p *catalog.Project, ref string, v *shard.CustomerV
 	return found
 }
 
-// refuseMissing ends a request that names by id a customer who does not exist,
-// after a proof that no earlier attempt was answered (P1, P3).
-func (r *Redemption) refuseMissing(ctx context.Context) (Verdict, error) {
-	if r.Proved || r.group == nil {
-		r.Parts[0].Look.View = shard.CodeView{} // it is no refusal of the code
-		return 0, r.customer.Missing
+// refuseMissing rejects a request whose customer ID does not exist, once it is certain that no
+// earlier attempt succeeded (P1, P3).
+func (ld *loader) refuseMissing(ctx context.Context) error {
+	if ld.group != nil {
+		if err := ld.confirm(ctx); err != nil {
+			return err
+		}
 	}
-	return MustLookAgain, r.prove(ctx)
+	ld.Codes[0].Look.View = shard.CodeView{} // do not attribute the error to the code
+	return ld.customer.Missing
 }

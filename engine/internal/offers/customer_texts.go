@@ -135,24 +135,24 @@ func (e *Offers) EncryptTexts(kind shard.Kind, project uint32, customer coupon.I
 }
 
 // EncryptTexts does it for a redemption.
-func (r *Redemption) encryptTexts(q *shard.Order) {
-	if !r.hasTexts() {
+func (ev *Evaluation) encryptTexts(q *shard.Order) {
+	if !ev.hasTexts() {
 		return
 	}
 	details := &q.Details
-	if !r.several() {
+	if !ev.several() {
 		details = &q.Parts[0].Details
 	}
 	if q.NewCustomer == nil {
-		*details = r.E.EncryptTexts(shard.KindRedeem, q.Project, q.Customer, *details, textsBytesMax)
+		*details = ev.E.EncryptTexts(shard.KindRedeem, q.Project, q.Customer, *details, textsBytesMax)
 		return
 	}
 	q.NewCustomer.Fresh = true // who was created meanwhile has another key
-	t := texts{r.E, r.View, q.Project, shard.KindRedeem}
+	t := texts{ev.E, ev.View, q.Project, shard.KindRedeem}
 	*details = t.encrypt(*details, &q.NewCustomer.DataKey, textsBytesMax)
 }
 
-func (r *Redemption) hasTexts() bool { return HasText(r.req.Metadata) || orderHasText(r.order) }
+func (ev *Evaluation) hasTexts() bool { return HasText(ev.req.Metadata) || orderHasText(ev.order) }
 
 func (t *texts) encrypt(details []byte, key *[shard.DataKeyBytes]byte, most int) []byte {
 	if !t.e.encryptsTexts() {

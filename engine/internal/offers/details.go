@@ -19,30 +19,27 @@ const orderCreated = wire.OrderCreated
 // checkKept refuses a request of which more would have to be kept than a record holds.
 // Validations ask it too: what is valid for its size can be redeemed. What codes do to the
 // lines is bounded by their number, and the record has room for it.
-func (r *Redemption) checkKept() error {
-	n := len(r.req.TrackingID) + len(r.req.Metadata)
-	if r.req.Order != nil {
-		n += len(r.buffers.order)
-	}
+func (in *input) checkKept() error {
+	n := len(in.req.TrackingID) + len(in.req.Metadata) + in.orderBytes
 	if n > coupon.KeptBytesMax {
-		return core.Field(r.C, wire.KeyInvalidPayload, "order", fmt.Sprintf("The order, its items and all metadata take %d KiB; the limit is %d",
+		return core.Field(in.C, wire.KeyInvalidPayload, "order", fmt.Sprintf("The order, its items and all metadata take %d KiB; the limit is %d",
 			(n+1023)>>10, coupon.KeptBytesMax>>10))
 	}
 	return nil
 }
 
 // readOrder writes the request's order as the fingerprint reads it.
-func (r *Redemption) readOrder() {
-	if r.req.Order != nil {
-		r.buffers.order = r.req.Order.AppendJSON(r.buffers.order[:0])
+func (ld *loader) readOrder() {
+	if ld.req.Order != nil {
+		ld.buf.order = ld.req.Order.AppendJSON(ld.buf.order[:0])
+		ld.orderBytes = len(ld.buf.order)
 	}
 }
 
 // detailsOf builds the details for an evaluated request, in ascending order of tags.
-func (r *Redemption) detailsOf(result *promo.Result) []byte {
-	var items []byte
-	o, req := r.order, r.req
-	t := r.buffers.details[:0]
+func (ev *Evaluation) detailsOf(result *promo.Result) []byte {
+	o, req := ev.order, ev.req
+	t := ev.buf.details[:0]
 	if o != nil {
 		t = shard.AppendDetail(t, shard.TagOrderSource, []byte(o.SourceID))
 	}
@@ -52,27 +49,28 @@ func (r *Redemption) detailsOf(result *promo.Result) []byte {
 	}
 	t = shard.AppendLong(t, shard.TagMetadata, req.Metadata)
 	if o != nil {
-		if lines := keptItems(o.Items, result); len(lines) > 0 {
-			items = wire.AppendItems(nil, lines)
+		ev.storedLines = keptItems(o.Items, result)
+		if len(ev.storedLines) > 0 {
+			ev.buf.items = wire.AppendItems(ev.buf.items[:0], ev.storedLines)
+			t = shard.AppendLong(t, shard.TagItems, ev.buf.items)
 		}
-		t = shard.AppendLong(t, shard.TagItems, items)
 		t = shard.AppendDetail(t, shard.TagOrderID, []byte(o.ID))
 		status := o.Status
 		if status == "" {
 			status = orderCreated
 		}
 		t = shard.AppendDetail(t, shard.TagOrderStatus, []byte(status))
-		if len(r.Parts) > 0 && r.Parts[0].Look.View.InPoints() {
-			t = shard.AppendDetail(t, shard.TagOrderCurrency, []byte(r.cart.currency.String()))
+		if len(ev.Parts) > 0 && ev.Parts[0].Look.View.InPoints() {
+			t = shard.AppendDetail(t, shard.TagOrderCurrency, []byte(ev.cart.currency.String()))
 		}
 	}
-	r.buffers.details = t
+	ev.buf.details = t
 	return t
 }
 
 // withDiscount adds to the details of one code alone what it gave, where the order has lines:
 // of several codes the steps say it, and a return of goods may compute it again (RECOMPUTE).
-func (r *Redemption) withDiscount(details []byte, p *part, result *promo.Result) []byte {
+func (ev *Evaluation) withDiscount(details []byte, p *part, result *promo.Result) []byte {
 	v, d := &p.Look.View, p.Look.View.Discount
 	switch {
 	case p.promotion != nil:
@@ -84,11 +82,11 @@ func (r *Redemption) withDiscount(details []byte, p *part, result *promo.Result)
 		return details
 	}
 	// The step's own discount has what the catalog, the project and rules said of the lines, and the currency.
-	if own := r.lastStep().Discount; len(r.lines) > 0 || p.converted || p.pays() || len(own.Scopes)+len(own.Roles) > 0 {
+	if own := ev.lastStep().Discount; len(ev.lines) > 0 || p.converted || p.pays() || len(own.Scopes)+len(own.Roles) > 0 {
 		d = promo.AppendDiscount(nil, own)
 	}
-	r.buffers.details = shard.AppendLong(details, shard.TagDiscount, d)
-	return r.buffers.details
+	ev.buf.details = shard.AppendLong(details, shard.TagDiscount, d)
+	return ev.buf.details
 }
 
 // keptItems are the lines as they are kept: the request's, and what the evaluation
@@ -149,15 +147,15 @@ func addedItem(a *promo.Item) wire.OrderItem {
 
 // lineShares are the shares of the order's discount that fall on its lines, or
 // nil when there are none.
-func (r *Redemption) lineShares(result *promo.Result) []int64 {
-	shares := r.buffers.lines[:0]
+func (ev *Evaluation) lineShares(result *promo.Result) []int64 {
+	shares := ev.buf.lines[:0]
 	some := false
 	for i := range result.Lines {
 		share := result.Lines[i].OrderShare
 		some = some || share != 0
 		shares = append(shares, share)
 	}
-	r.buffers.lines = shares
+	ev.buf.lines = shares
 	if !some {
 		return nil
 	}

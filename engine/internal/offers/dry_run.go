@@ -13,10 +13,6 @@ import (
 // proposes a command that could change anything. What the log would have written is
 // imagined, and answered from as if it were there.
 
-// simulated reports a request that wants to know what would happen, perhaps at another
-// time.
-func (r *Redemption) simulated() bool { return r.dryRun || r.req.Dry || r.req.Now != 0 }
-
 // dryRun answers a redemption that is not to happen. A key that was answered before
 // gives that answer: it is what would happen.
 func (e *Offers) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
@@ -28,7 +24,7 @@ func (e *Offers) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemReque
 	if err := r.Begin(ctx); err != nil {
 		return err
 	}
-	r.Reads = true
+	r.readOnly = true
 	reply, _, err := r.Decide(ctx)
 	switch {
 	case err != nil:
@@ -36,37 +32,37 @@ func (e *Offers) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemReque
 	case reply.Replayed:
 		return r.Answer(&reply, out)
 	}
-	return r.imagine(out)
+	return r.imagine(r, out)
 }
 
 // imagine renders the records that the codes would leave.
-func (r *Redemption) imagine(out *wire.RedeemResponse) error {
-	if _, err := r.Command(); err != nil {
+func (co *checkout) imagine(op operation, out *wire.RedeemResponse) error {
+	if _, err := op.Command(); err != nil {
 		return err
 	}
-	q := &r.body
-	whole := shard.Record{Kind: shard.KindOrder, Stamp: r.Now, Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer,
-		Actor: r.E.core.Doer(r.C), Currency: q.Currency, Order: q.Amount, Details: q.Details}
+	q := &co.ev.body
+	whole := shard.Record{Kind: shard.KindOrder, Stamp: co.Now, Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer,
+		Actor: co.E.core.Doer(co.C), Currency: q.Currency, Order: q.Amount, Details: q.Details}
 	var children []shard.Record
 	for i := range q.Parts {
-		children = append(children, imagined(&whole, &q.Parts[i], &r.chosen[i].Look.View))
+		children = append(children, imagined(&whole, &q.Parts[i], &co.ev.chosen[i].Look.View))
 	}
 	said := &whole
 	var err error
-	if !r.several() {
+	if !co.several() {
 		said = &children[0]
 		said.Flags &^= shard.RecordChild
 		out.Redemptions = append(out.Redemptions[:0], wire.Redemption{})
-		err = r.E.fillRedemption(&out.Redemptions[0], r.C, r.group, said, new(shard.Look))
+		err = co.E.fillRedemption(&out.Redemptions[0], co.C, co.group, said, new(shard.Look))
 		out.Order = out.Redemptions[0].Order
 	} else {
 		s := &storedOrder{parent: &whole, children: children}
 		if s.orderSteps, err = readSteps(&whole, children); err == nil {
-			err = r.E.fillStack(out, r.C, r.group, s, false)
+			err = co.E.fillStack(out, co.C, co.group, s, false)
 		}
 	}
 	if err != nil {
-		return core.AsWire(r.C, err)
+		return core.AsWire(co.C, err)
 	}
 	for i := range out.Redemptions {
 		out.Redemptions[i].Dry = true
@@ -74,7 +70,7 @@ func (r *Redemption) imagine(out *wire.RedeemResponse) error {
 	if out.Parent != nil {
 		out.Parent.Dry = true
 	}
-	out.Inapplicable, out.Skipped, err = r.E.leftOutOf(r.C, said)
+	out.Inapplicable, out.Skipped, err = co.E.leftOutOf(co.C, said)
 	return err
 }
 

@@ -9,30 +9,25 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// evaluate applies the codes to the order, one after the other, each to what those
-// before it left, and finds out what becomes of each. It decides nothing: the shard does,
-// here for refusals from memory and in Apply for the rest.
-func (r *Redemption) evaluate() {
-	r.knowLines()
-	r.cart.fill(r.project, r.order)
-	r.cart.order.Expected = r.known.kept
-	r.countGiftLines()
-	r.lendLines()
-	r.full = nil
-	if r.session.reserves() && r.open >= r.session.most {
-		r.full = &shard.Check{Outcome: coupon.LockedBySession, Scope: shard.ScopeSessions, Refuses: true,
-			Actual: r.open, Wanted: r.session.most}
+// evaluate applies the input's codes to its order, each to what the preceding ones left. It reads
+// no counters and writes no state; the shard repeats the limit checks when it applies the command.
+func evaluate(in *input) *Evaluation {
+	ev := newEvaluation(in)
+	ev.cart.order.Expected = in.known.kept
+	ev.countGiftLines()
+	ev.lendLines()
+	if in.session.reserves() && in.open >= in.session.most {
+		ev.full = &shard.Check{Outcome: coupon.LockedBySession, Scope: shard.ScopeSessions, Refuses: true,
+			Actual: in.open, Wanted: in.session.most}
 	}
-	for i := range r.Parts {
-		r.Parts[i].check = shard.Check{}
+	ev.keepBeyond()
+	ev.sort()
+	for !ev.pass(false) {
 	}
-	r.keepBeyond()
-	r.sort()
-	for !r.pass(false) {
+	if len(ev.sorted) > 1 && slices.ContainsFunc(ev.sorted, func(p *part) bool { return p.check.Refuses && !ev.isLeftOut(p) }) {
+		ev.pass(true)
 	}
-	if len(r.sorted) > 1 && slices.ContainsFunc(r.sorted, func(p *part) bool { return p.check.Refuses && !r.isLeftOut(p) }) {
-		r.pass(true)
-	}
+	return ev
 }
 
 // pass goes through all codes once. Where one is refused and may be left out, or takes nothing
@@ -41,20 +36,20 @@ func (r *Redemption) evaluate() {
 // What takes nothing off is left out whether it is used up or not, since the log does not hear of it and
 // so cannot refuse it. To find it, codes behind a refusal are tried as well. In the last pass, which
 // stops there, they are not: nobody can say yet whether they would be applied.
-func (r *Redemption) pass(stops bool) (done bool) {
-	r.countGiven()
-	r.priced = r.stack.Start(r.cart.orNil())
-	r.repeatSteps()
-	r.chosen = r.chosen[:0]
-	clear(r.asked)
-	rules := r.newFilter()
+func (ev *Evaluation) pass(stops bool) (done bool) {
+	ev.countGiven()
+	ev.price()
+	ev.repeatSteps()
+	ev.chosen = ev.chosen[:0]
+	clear(ev.asked)
+	rules := ev.newFilter()
 	failed := false
-	for _, p := range r.sorted {
-		if r.isLeftOut(p) {
+	for _, p := range ev.sorted {
+		if ev.isLeftOut(p) {
 			continue // by an earlier pass
 		}
 		p.skip = ""
-		if !r.isOnOrder(p) {
+		if !ev.isOnOrder(p) {
 			p.skip = rules.skip(p)
 		}
 		if failed && p.skip == "" && p.was == nil {
@@ -62,19 +57,19 @@ func (r *Redemption) pass(stops bool) (done bool) {
 		}
 		if p.skip != "" {
 			p.check = shard.Check{}
-			if len(r.Parts) == 1 {
-				r.beforeCode(p) // the response may still describe its rules
+			if len(ev.Parts) == 1 {
+				ev.beforeCode(p) // the response may still describe its rules
 			}
 			continue
 		}
-		r.apply(p)
+		ev.apply(p)
 		switch {
 		case !p.check.Refuses:
-			r.chosen = append(r.chosen, p)
+			ev.chosen = append(ev.chosen, p)
 		case p.check.Outcome == coupon.NoEffect:
 			p.skip = wire.SkipNoEffect
 			return false
-		case r.partial:
+		case ev.partial:
 			return false
 		case p.check.Outcome != coupon.LockedBySession:
 			failed = stops // of codes behind a locked one it is told when they can never pass
@@ -84,100 +79,100 @@ func (r *Redemption) pass(stops bool) (done bool) {
 }
 
 // isLeftOut reports a code that the others are evaluated without.
-func (r *Redemption) isLeftOut(p *part) bool {
-	return p.check.Refuses && (r.partial || p.check.Outcome == coupon.NoEffect)
+func (ev *Evaluation) isLeftOut(p *part) bool {
+	return p.check.Refuses && (ev.partial || p.check.Outcome == coupon.NoEffect)
 }
 
 // apply asks what the code does to the order, and whether the shard would let it.
-func (r *Redemption) apply(p *part) {
+func (ev *Evaluation) apply(p *part) {
 	v, f := &p.Look.View, &p.facts
 	p.use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: p.takes}
-	p.use.BasisMask, p.use.BasisVersion = p.basis(DefaultsOf(r.project))
+	p.use.BasisMask, p.use.BasisVersion = p.basis(DefaultsOf(ev.project))
 	p.converted = false
 	if p.was != nil {
-		r.applyAgain(p)
+		ev.applyAgain(p)
 		return
 	}
 	idle := false
 	if p.there {
-		r.lendGiven(p)
-		r.beforeCode(p)
+		ev.lendGiven(p)
+		ev.beforeCode(p)
 		switch {
 		case v.InPoints():
-			f.Evaluated = r.payPoints(p)
+			f.Evaluated = ev.payPoints(p)
 		case v.IsGift:
-			f.Evaluated = r.payCredits(p)
+			f.Evaluated = ev.payCredits(p)
 		default:
-			f.Evaluated = r.discount(p)
+			f.Evaluated = ev.discount(p)
 		}
 		if f.Evaluated == coupon.OK && p.countsOrder(true) {
-			f.Evaluated = r.unpriced()
+			f.Evaluated = ev.unpriced()
 		}
-		if r.AnyOrder && aboutOrder(f.Evaluated) {
+		if ev.assume.AnyOrder && aboutOrder(f.Evaluated) {
 			f.Evaluated = coupon.OK
-		} else if f.Evaluated == coupon.OK && p.use.Applied == 0 && p.use.GiftMax == 0 && r.isIdle(p) {
+		} else if f.Evaluated == coupon.OK && p.use.Applied == 0 && p.use.GiftMax == 0 && ev.isIdle(p) {
 			f.Evaluated, p.use.GiftAsked = coupon.NoEffect, 0 // whatever the card has, it is not needed
 			idle = true
 		}
-		r.checkEligibility(p)
+		ev.checkEligibility(p)
 		if f.PIN != coupon.OK {
-			r.spareReserved(p)
+			ev.spareReserved(p)
 		}
 	}
-	if r.countOrder(p); r.anySale && p.there {
-		r.supposeCost(p, &p.use)
+	if ev.countOrder(p); ev.assume.AnyChannel && p.there {
+		ev.supposeCost(p, &p.use)
 	}
 	p.choosePeriods()
-	r.countOnce(p)
+	ev.countOnce(p)
 	p.found = append(p.found[:0], p.meters...)
 	for i := range p.takes {
-		p.found[i].Used += r.asked[p.takes[i].MeterKey(v.Campaign, f.Customer)]
+		p.found[i].Used += ev.asked[p.takes[i].MeterKey(v.Campaign, f.Customer)]
 	}
 	if len(p.rules) > 0 {
-		if r.followRules(p); p.broken.refusal != coupon.OK {
+		if ev.followRules(p); p.broken.refusal != coupon.OK {
 			p.breaks(p.broken.refusal)
 		}
 	}
 	p.check, p.take = shard.ExaminePart(v, f, &p.use, p.found, nil)
-	if idle && len(r.Parts) > 1 {
+	if idle && len(ev.Parts) > 1 {
 		// Left out, whatever else would refuse it: the log does not hear of it, and could not say whether that has changed.
 		p.check = shard.Check{Outcome: coupon.NoEffect, Refuses: true}
 	}
 	for i := range p.takes {
-		r.ask(p.takes[i].MeterKey(v.Campaign, f.Customer), p.takes[i].Cost(&p.use))
+		ev.ask(p.takes[i].MeterKey(v.Campaign, f.Customer), p.takes[i].Cost(&p.use))
 	}
 }
 
 // checkEligibility records the reasons to decline a code that do not depend on its amount.
-func (r *Redemption) checkEligibility(p *part) {
+func (ev *Evaluation) checkEligibility(p *part) {
 	if p.closed {
 		p.breaks(coupon.VoucherNotActiveNow)
 	}
 	if p.lacks != "" || p.elsewhere || !p.pointsFit() {
 		p.breaks(coupon.RedemptionRules)
 	}
-	if r.isCancelled() || r.paid.isLess {
+	if ev.isCancelled() || ev.paid.isLess {
 		p.breaks(coupon.OrderRules)
 	}
-	if p.Look.View.Referral && r.isSecondReferral(p) {
+	if p.Look.View.Referral && ev.isSecondReferral(p) {
 		p.breaks(coupon.QuantityExceeded)
 	}
-	if r.refersItself(p) {
+	if ev.refersItself(p) {
 		p.breaks(coupon.ReferrerRedeems)
 	}
 }
 
 // isIdle reports a code that took nothing off an order with an amount, where the project does not
 // want it to be used up for that. A free item has an effect whatever it costs.
-func (r *Redemption) isIdle(p *part) bool {
-	if r.rules.NoEffectRule != wire.NoEffectSkip || r.AnyOrder || !r.cart.has || r.priced != coupon.OK || p.Look.View.InPoints() {
+func (ev *Evaluation) isIdle(p *part) bool {
+	if ev.rules.NoEffectRule != wire.NoEffectSkip || ev.assume.AnyOrder || !ev.cart.has || ev.priced != coupon.OK || p.Look.View.InPoints() {
 		return false
 	}
-	if r.isSold && !p.Look.View.IsGift {
+	if ev.req.Sold && !p.Look.View.IsGift {
 		return false // the shop says that it was used
 	}
-	d, ok := r.discountOf(p)
-	return !ok || d.Kind != promo.Unit || r.lacksShipping(p, r.lastStep()) && !r.validates
+	d, ok := ev.discountOf(p)
+	return !ok || d.Kind != promo.Unit || ev.lacksShipping(p, ev.lastStep()) && !ev.quote
 }
 
 // aboutOrder reports a refusal that another order would not get.
@@ -186,32 +181,32 @@ func aboutOrder(o coupon.Outcome) bool {
 }
 
 // ask notes what a code asks of a limit, for those behind it.
-func (r *Redemption) ask(meter coupon.Hash, cost int64) {
-	if r.asked == nil {
-		r.asked = map[coupon.Hash]int64{}
+func (ev *Evaluation) ask(meter coupon.Hash, cost int64) {
+	if ev.asked == nil {
+		ev.asked = map[coupon.Hash]int64{}
 	}
-	r.asked[meter] += cost
+	ev.asked[meter] += cost
 }
 
 // discount takes off what the code gives.
-func (r *Redemption) discount(p *part) coupon.Outcome {
-	d, ok := r.discountOf(p)
+func (ev *Evaluation) discount(p *part) coupon.Outcome {
+	d, ok := ev.discountOf(p)
 	switch {
 	case !ok: // it gives nothing that we could name: refuse rather than use it up
 		return coupon.ResourceNotFound
-	case r.priced != coupon.OK:
-		return r.priced
-	case r.cart.has && (r.cart.isForeign() || d.Currency != coupon.NoCurrency):
-		if d, ok = r.inItsCurrency(p, d); !ok {
+	case ev.priced != coupon.OK:
+		return ev.priced
+	case ev.cart.has && (ev.cart.isForeign() || d.Currency != coupon.NoCurrency):
+		if d, ok = ev.inItsCurrency(p, d); !ok {
 			return coupon.CurrencyMismatch
 		}
 	}
-	refusal := r.stack.Discount(d)
-	if refusal == coupon.OK && r.isSold {
-		refusal = r.asGiven(p)
+	refusal := ev.stack.Discount(d)
+	if refusal == coupon.OK && ev.req.Sold {
+		refusal = ev.asGiven(p)
 	}
 	if refusal == coupon.OK {
-		step := r.lastStep()
+		step := ev.lastStep()
 		p.use.Discount, p.use.Applied = step.Order, step.Taken()
 	}
 	return refusal
@@ -219,12 +214,12 @@ func (r *Redemption) discount(p *part) coupon.Outcome {
 
 // inItsCurrency is the discount as it is for the currency of the order. False: it has no amount in
 // that, or a budget counts it, which is in the project's.
-func (r *Redemption) inItsCurrency(p *part, d *promo.Discount) (*promo.Discount, bool) {
-	one, ok := d.In(r.cart.currency, r.cart.home)
-	if !ok || r.cart.currency == unknownCurrency {
+func (ev *Evaluation) inItsCurrency(p *part, d *promo.Discount) (*promo.Discount, bool) {
+	one, ok := d.In(ev.cart.currency, ev.cart.home)
+	if !ok || ev.cart.currency == unknownCurrency {
 		return nil, false
 	}
-	p.converted, p.use.Foreign = one != d, r.cart.isForeign()
+	p.converted, p.use.Foreign = one != d, ev.cart.isForeign()
 	for i := range p.takes {
 		if p.use.Foreign && p.takes[i].Measure == shard.MeasureDiscount && p.limits[i].Most != boundless {
 			return nil, false
@@ -235,28 +230,28 @@ func (r *Redemption) inItsCurrency(p *part, d *promo.Discount) (*promo.Discount,
 
 // payCredits pays with a gift card, from what sessions leave of its balance. Whether that
 // is enough is the shard's to say.
-func (r *Redemption) payCredits(p *part) coupon.Outcome {
+func (ev *Evaluation) payCredits(p *part) coupon.Outcome {
 	v, f := &p.Look.View, &p.facts
-	if said := p.asked.Gift.Currency; said != "" && said != coupon.Currency(v.Currency).String() || r.exceedsCurrency(p) {
+	if said := p.asked.Gift.Currency; said != "" && said != coupon.Currency(v.Currency).String() || ev.exceedsCurrency(p) {
 		return coupon.CurrencyMismatch
 	}
-	if r.takesNoCard() {
+	if ev.takesNoCard() {
 		return coupon.OrderRules
 	}
 	g := promo.Gift{Balance: v.Balance - v.ReservedBalance}
 	g.Credits, g.HasCredits = p.asked.Gift.Credits.Get()
-	if r.isSold {
+	if ev.req.Sold {
 		g.Credits, g.HasCredits = p.soldCredits(), true
 	}
 	asked := g.Credits
 	if coupon.CheckAmount(asked) == nil {
-		g.Credits = min(asked, r.stack.GiftMaximum(g)) // the rest need not be free, see shard.Facts.Needs
+		g.Credits = min(asked, ev.stack.GiftMaximum(g)) // the rest need not be free, see shard.Facts.Needs
 	}
-	if r.cart.has {
-		f.Currency = r.cart.currency.Numeric()
+	if ev.cart.has {
+		f.Currency = ev.cart.currency.Numeric()
 	}
-	most := r.promised(p, &g)
-	if p.left = r.leftToPay(); p.left < r.stack.GiftMaximum(g) {
+	most := ev.promised(p, &g)
+	if p.left = ev.leftToPay(); p.left < ev.stack.GiftMaximum(g) {
 		if g.HasCredits || p.left == 0 {
 			g.Credits, g.HasCredits = p.left, true
 		} else {
@@ -264,17 +259,17 @@ func (r *Redemption) payCredits(p *part) coupon.Outcome {
 		}
 	}
 	most = min(most, p.left)
-	refusal := r.stack.Gift(g)
+	refusal := ev.stack.Gift(g)
 	switch refusal {
 	case coupon.OK:
-		p.use.Gift = r.lastStep().Taken()
+		p.use.Gift = ev.lastStep().Taken()
 	case coupon.GiftAmountExceeded:
 	default:
 		return refusal
 	}
-	p.use.GiftMax, p.use.GiftAsked = r.stack.GiftMaximum(g), asked
+	p.use.GiftMax, p.use.GiftAsked = ev.stack.GiftMaximum(g), asked
 	if refusal == coupon.OK {
-		p.use.GiftMax = min(r.lastStep().GiftMaximum, most)
+		p.use.GiftMax = min(ev.lastStep().GiftMaximum, most)
 	}
 	return coupon.OK
 }
@@ -282,31 +277,31 @@ func (r *Redemption) payCredits(p *part) coupon.Outcome {
 // promised has a card that the session has reserved pay what it was reserved for and no
 // more: what else the order costs, the customer has been asked to pay otherwise by now. It
 // returns the most that the card may pay. A change of an order has difference_due for that.
-func (r *Redemption) promised(p *part, g *promo.Gift) int64 {
+func (ev *Evaluation) promised(p *part, g *promo.Gift) int64 {
 	v := &p.Look.View
-	if r.validates || r.replaces != nil || g.HasCredits || v.OwnReservedBalance == 0 {
+	if ev.quote || ev.replaces != nil || g.HasCredits || v.OwnReservedBalance == 0 {
 		return coupon.AmountMax
 	}
 	g.Balance = min(g.Balance, v.OwnReservedBalance)
 	return v.OwnReservedBalance
 }
 
-func (r *Redemption) lastStep() *promo.Step {
-	steps := r.stack.Steps()
+func (ev *Evaluation) lastStep() *promo.Step {
+	steps := ev.stack.Steps()
 	return &steps[len(steps)-1]
 }
 
 // refused returns what refuses the request as a whole, and of which code; nil when nothing
 // does. A refusal that only other sessions cause is told when there is no other: else the
 // caller would wait for what never comes (P6).
-func (r *Redemption) refused() (*shard.Check, *part) {
-	if r.isSold {
-		if check, p := r.stopsSale(); check != nil || r.replaces != nil { // a change may leave the order without codes
+func (ev *Evaluation) refused() (*shard.Check, *part) {
+	if ev.req.Sold {
+		if check, p := ev.stopsSale(); check != nil || ev.replaces != nil { // a change may leave the order without codes
 			return check, p
 		}
 	}
 	var worst, idle *part
-	for _, p := range r.sorted {
+	for _, p := range ev.sorted {
 		switch {
 		case !p.check.Refuses:
 		case p.check.Outcome == coupon.NoEffect:
@@ -318,21 +313,21 @@ func (r *Redemption) refused() (*shard.Check, *part) {
 		}
 	}
 	switch {
-	case worst != nil && (!r.partial || len(r.chosen) == 0):
+	case worst != nil && (!ev.partial || len(ev.chosen) == 0):
 		return &worst.check, worst
-	case idle != nil && len(r.chosen) == 0:
+	case idle != nil && len(ev.chosen) == 0:
 		return &idle.check, idle
-	case r.full != nil:
-		return r.full, r.sorted[0]
-	case len(r.chosen) == 0: // the project's rules let none through
-		return &shard.Check{Outcome: coupon.RedemptionRules, Refuses: true}, r.sorted[0]
+	case ev.full != nil:
+		return ev.full, ev.sorted[0]
+	case len(ev.chosen) == 0: // the project's rules let none through
+		return &shard.Check{Outcome: coupon.RedemptionRules, Refuses: true}, ev.sorted[0]
 	}
 	return nil, nil
 }
 
 // someLeftOut reports whether some codes are left out because they are refused.
-func (r *Redemption) someLeftOut() bool {
-	for _, p := range r.sorted {
+func (ev *Evaluation) someLeftOut() bool {
+	for _, p := range ev.sorted {
 		if p.check.Refuses {
 			return true
 		}

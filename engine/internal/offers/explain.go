@@ -24,27 +24,28 @@ func (e *Offers) Explain(ctx context.Context, c core.Call, req *wire.ExplainRequ
 
 // explain shows the checks on each code. One code alone stands for itself.
 func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
-	r := e.NewRedemption(c, req)
-	defer r.Release()
-	r.dryRun = true
-	if err := r.assess(ctx); err != nil {
+	val := e.newValidation(c, req)
+	defer val.Release()
+	val.assume.Simulation = true
+	if err := val.assess(ctx); err != nil {
 		return nil, err
 	}
-	check, worst := r.refused()
-	out := &wire.ExplainResponse{Object: "explanation", Valid: check == nil, Now: wire.Time(r.Now), Checks: []wire.ExplainCheck{}}
+	ev := val.ev
+	check, worst := ev.refused()
+	out := &wire.ExplainResponse{Object: "explanation", Valid: check == nil, Now: wire.Time(ev.Now), Checks: []wire.ExplainCheck{}}
 	if check != nil {
 		out.Key = check.Outcome.Key()
 	} else {
-		order, err := r.steps().Whole()
+		order, err := ev.steps().Whole()
 		if err != nil {
 			return nil, core.AsWire(c, err)
 		}
 		out.Order = order
 	}
-	for _, p := range inRequest(r.sorted, r.sorted) {
-		out.Redeemables = append(out.Redeemables, r.explainCode(p))
+	for _, p := range inRequest(ev.sorted, ev.sorted) {
+		out.Redeemables = append(out.Redeemables, ev.explainCode(p))
 	}
-	if len(r.sorted) == 1 {
+	if len(ev.sorted) == 1 {
 		one := &out.Redeemables[0]
 		out.Code, out.Checks, out.Gift, out.LoyaltyCard, out.Redeemables = one.Code, append(out.Checks, one.Checks...), one.Gift, one.LoyaltyCard, nil
 		out.Lacks, out.Terms = one.Lacks, one.Terms
@@ -54,8 +55,8 @@ func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainReq
 	return out, nil
 }
 
-func (r *Redemption) explainCode(p *part) wire.ExplainedRedeemable {
-	out := wire.ExplainedRedeemable{Code: p.asked.ID, Valid: p.skip == "" && !p.check.Refuses, Key: p.skip, Terms: r.termsOf(p)}
+func (ev *Evaluation) explainCode(p *part) wire.ExplainedRedeemable {
+	out := wire.ExplainedRedeemable{Code: p.asked.ID, Valid: p.skip == "" && !p.check.Refuses, Key: p.skip, Terms: ev.termsOf(p)}
 	if p.skip != "" && !p.check.Refuses {
 		return out
 	}
@@ -64,14 +65,14 @@ func (r *Redemption) explainCode(p *part) wire.ExplainedRedeemable {
 	own := len(checks) - len(p.takes)
 	for i := range checks {
 		if i > 0 && checks[i-1].Outcome == coupon.RedemptionRules {
-			out.Checks = r.explainRules(p, out.Checks)
+			out.Checks = ev.explainRules(p, out.Checks)
 		}
 		one := explainCheck(&checks[i])
 		if checks[i].Outcome == coupon.CurrencyMismatch && checks[i].Refuses {
-			one.Actual = r.currencies(p)
+			one.Actual = ev.currencies(p)
 		}
 		if checks[i].Outcome == coupon.RedemptionRules && p.elsewhere {
-			one.Name, one.Wanted = "branch", r.whereItHolds(p.campaign)
+			one.Name, one.Wanted = "branch", ev.whereItHolds(p.campaign)
 		}
 		if i >= own {
 			l := p.limits[i-own]
@@ -88,9 +89,9 @@ func (r *Redemption) explainCode(p *part) wire.ExplainedRedeemable {
 		out.Checks = append(out.Checks, one)
 	}
 	if p.check.Refuses {
-		out.Key, out.Lacks = p.check.Outcome.Key(), r.lacksOf(p, p.check.Outcome)
+		out.Key, out.Lacks = p.check.Outcome.Key(), ev.lacksOf(p, p.check.Outcome)
 	} else {
-		offer := r.offer(p)
+		offer := ev.offer(p)
 		out.Gift, out.LoyaltyCard, out.Amount = offer.Gift, offer.LoyaltyCard, p.use.Applied
 		if offer.Gift != nil {
 			out.Amount = offer.Gift.Credits

@@ -74,10 +74,10 @@ func (e *Offers) DrawnBy(c core.Call, n int) (texts []string, _ error) {
 }
 
 func (r *Redemption) InCollection(collection string, line int) (in, known bool) {
-	return r.inCollection(collection, line)
+	return r.ev.inCollection(collection, line)
 }
 func (r *Redemption) InSegment(segment string) (in, known bool)  { return r.inSegment(segment) }
-func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) { return r.productOf(line) }
+func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) { return r.ev.productOf(line) }
 
 // BeginChange reads the order as ChangeOrder does, and finds no answer for the request. finish does the rest.
 func (e *Offers) BeginChange(ctx context.Context, c core.Call, ref string, req *wire.OrderChange) (finish func(*wire.RedeemResponse) error, err error) {

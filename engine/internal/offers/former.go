@@ -48,17 +48,17 @@ func withFormer(c *core.Call, details []byte) []byte {
 }
 
 // listed is what a list says of the redemption, if that is brought back; nil for what happens now.
-func (r *Redemption) listed() *core.Listed { return core.Proof(&r.C.Caller).Listed }
+func (in *input) listed() *core.Listed { return core.Proof(&in.C.Caller).Listed }
 
 // markListed has the shop's own request get this redemption as its answer: see coupon.ListedFingerprintVersion.
-func (r *Redemption) markListed(h *shard.Header) {
-	if l := r.listed(); l != nil {
+func (ld *loader) markListed(h *shard.Header) {
+	if l := ld.listed(); l != nil {
 		h.FingerprintVersion, h.Fingerprint = coupon.ListedFingerprintVersion, uint64(l.OrderAmount)
 	}
 }
 
 // leaveEnds is for a redemption that has happened: its code may have ended since, or be closed at this hour.
-func (p *part) leaveEnds() {
+func (p *redeemable) leaveEnds() {
 	p.Look.View.Until, p.facts.CampaignUntil, p.until, p.closed = shard.AlwaysUntil, shard.AlwaysUntil, shard.AlwaysUntil, false
 }
 

@@ -17,16 +17,16 @@ func cardCurrency(p *catalog.Project, campaign *catalog.Campaign) string {
 }
 
 // isOtherCard reports a gift card in another currency than its campaign counts in.
-func (r *Redemption) isOtherCard(p *part) bool {
+func (p *redeemable) isOtherCard(project *catalog.Project) bool {
 	v := &p.Look.View
-	return v.IsGift && !v.InPoints() && p.campaign != nil && coupon.Currency(v.Currency).String() != cardCurrency(r.project, p.campaign)
+	return v.IsGift && !v.InPoints() && p.campaign != nil && coupon.Currency(v.Currency).String() != cardCurrency(project, p.campaign)
 }
 
 // exceedsCurrency reports such a card under a budget.
-func (r *Redemption) exceedsCurrency(p *part) bool {
+func (ev *Evaluation) exceedsCurrency(p *part) bool {
 	for i := range p.takes {
 		if p.takes[i].Measure == shard.MeasureCredits && p.limits[i].Most != boundless {
-			return r.isOtherCard(p)
+			return p.isOtherCard(ev.project)
 		}
 	}
 	return false

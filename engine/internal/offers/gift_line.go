@@ -17,25 +17,25 @@ import (
 func onlyPriced(it *wire.OrderItem) bool { return it.Price.Set && !it.Quantity.Set && !it.Amount.Set }
 
 // countGiftLines leaves the units that were bought in lines that one of the codes gives something of.
-func (r *Redemption) countGiftLines() {
-	if r.order == nil || r.isSold { // a sale has the lines that the shop says
+func (ev *Evaluation) countGiftLines() {
+	if ev.order == nil || ev.req.Sold { // a sale has the lines that the shop says
 		return
 	}
-	said, cart := r.orderSaid().Items, &r.cart.order
+	said, cart := ev.orderSaid().Items, &ev.cart.order
 	var items []wire.OrderItem
 	var given int64 // what the units cost that an answer had added
 	for i := range said {
 		line, bought := &cart.Items[i], int64(0)
-		sentBack := !onlyPriced(&said[i]) || line.IsShipping() || !saysQuantity(said) || !r.isGiven(i, false)
+		sentBack := !onlyPriced(&said[i]) || line.IsShipping() || !saysQuantity(said) || !ev.isGiven(i, false)
 		if sentBack {
 			initial, ok := said[i].InitialQuantity.Get()
-			if !ok || initial < 0 || initial >= line.Quantity || !r.isGiven(i, true) {
+			if !ok || initial < 0 || initial >= line.Quantity || !ev.isGiven(i, true) {
 				continue
 			}
 			bought = initial
 		}
 		if items == nil {
-			items = slices.Clone(r.order.Items) // the caller's stay as they are
+			items = slices.Clone(ev.order.Items) // the caller's stay as they are
 		}
 		if sentBack {
 			given += costOf(line)
@@ -52,9 +52,9 @@ func (r *Redemption) countGiftLines() {
 	if items == nil {
 		return
 	}
-	order := *r.order
+	order := *ev.order
 	order.Items = items
-	r.order = &order
+	ev.order = &order
 	if given > 0 && cart.HasAmount {
 		cart.Amount = withoutGiven(cart, given)
 	}
@@ -93,10 +93,10 @@ func saysQuantity(items []wire.OrderItem) bool {
 }
 
 // isGiven reports a line of the order that has what one of the codes gives away; ofGoods asks only discounts of goods.
-func (r *Redemption) isGiven(line int, ofGoods bool) bool {
-	for i := range r.Parts {
-		if p := &r.Parts[i]; p.there {
-			if d, ok := r.discountOf(p); ok && (d.OfGoods || !ofGoods) && d.Gives(&r.cart.order.Items[line]) {
+func (ev *Evaluation) isGiven(line int, ofGoods bool) bool {
+	for i := range ev.Parts {
+		if p := &ev.Parts[i]; p.there {
+			if d, ok := ev.discountOf(p); ok && (d.OfGoods || !ofGoods) && d.Gives(&ev.cart.order.Items[line]) {
 				return true
 			}
 		}

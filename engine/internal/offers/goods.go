@@ -12,12 +12,17 @@ import (
 // Discounts of goods, and the rules of their codes, ask what was bought (promo/goods.go). A shop that sends the lines
 // of an answer back sends what codes have put into the cart, too: it does not count, and is not given twice.
 
-// isOfGoods reports a code that means goods. A card says nothing of it, and follows the project.
-func (r *Redemption) isOfGoods(p *part) bool {
-	if d, ok := r.discountOf(p); ok {
-		return d.OfGoods
+// isOfGoods reports whether a code applies to purchased items only. Cards follow the project.
+func (p *redeemable) isOfGoods(project *catalog.Project) bool {
+	if p.discount != nil {
+		return p.discount.OfGoods
 	}
-	return p.pays() || EvaluationOf(r.project) >= wire.EvaluationOfGoods
+	return p.pays() || EvaluationOf(project) >= wire.EvaluationOfGoods
+}
+
+// isOfGoods also covers any discount on an order that sells gift cards; see sparingCards.
+func (ev *Evaluation) isOfGoods(p *part) bool {
+	return p.isOfGoods(ev.project) || p.discount != nil && ev.sellsCards()
 }
 
 // roleOf is what a line is by the project's word.
@@ -35,60 +40,60 @@ func roleOf(p *catalog.Project, it *promo.Item) promo.Role {
 }
 
 // countGiven finds out how many units of each line the codes of a pass make free, each alone.
-func (r *Redemption) countGiven() {
-	r.given = r.given[:0]
-	lines := len(r.cart.order.Items)
-	for i := range r.cart.order.Items {
-		r.cart.order.Items[i].Given = 0 // of a pass with more codes
+func (ev *Evaluation) countGiven() {
+	ev.given = ev.given[:0]
+	lines := len(ev.cart.order.Items)
+	for i := range ev.cart.order.Items {
+		ev.cart.order.Items[i].Given = 0 // of a pass with more codes
 	}
-	for _, p := range r.sorted {
+	for _, p := range ev.sorted {
 		p.gives = nil
-		if !p.there || lines == 0 || r.isLeftOut(p) {
+		if !p.there || lines == 0 || ev.isLeftOut(p) {
 			continue
 		}
-		d, ok := r.discountOf(p)
+		d, ok := ev.discountOf(p)
 		if !ok || d.Kind != promo.Unit {
 			continue
 		}
-		if r.alone == nil {
-			r.alone = new(promo.Stack)
+		if ev.alone == nil {
+			ev.alone = new(promo.Stack)
 		}
-		r.ofGoods, p.gives = d.OfGoods, make([]int64, lines)
-		d.Frees(&r.cart.order, r.alone, p.gives)
-		r.given = append(r.given, make([]int64, lines-len(r.given))...)
+		ev.ofGoods, p.gives = d.OfGoods, make([]int64, lines)
+		d.Frees(&ev.cart.order, ev.alone, p.gives)
+		ev.given = append(ev.given, make([]int64, lines-len(ev.given))...)
 		for i, n := range p.gives {
-			r.given[i] += n
+			ev.given[i] += n
 		}
 	}
-	r.countGivenBefore(lines)
+	ev.countGivenBefore(lines)
 }
 
 // lendGiven tells the lines what the other codes give.
-func (r *Redemption) lendGiven(p *part) {
-	r.ofGoods = r.isOfGoods(p)
-	for i, n := range r.given {
+func (ev *Evaluation) lendGiven(p *part) {
+	ev.ofGoods = ev.isOfGoods(p)
+	for i, n := range ev.given {
 		if p.gives != nil {
 			n -= p.gives[i]
 		}
-		r.cart.order.Items[i].Given = n
+		ev.cart.order.Items[i].Given = n
 	}
 }
 
 // lacksShipping reports a code for free shipping that found none to make free, though the order may cost some.
-func (r *Redemption) lacksShipping(p *part, step *promo.Step) bool {
-	d, ok := r.discountOf(p)
-	return ok && d.Kind == promo.Unit && d.OfGoods && r.cart.has && len(step.Units) == 0
+func (ev *Evaluation) lacksShipping(p *part, step *promo.Step) bool {
+	d, ok := ev.discountOf(p)
+	return ok && d.Kind == promo.Unit && d.OfGoods && ev.cart.has && len(step.Units) == 0
 }
 
 // leavesParcel reports whether a free shipping code leaves some shipping to pay, as it does before
 // evaluation 3 for an order with several parcels.
-func (r *Redemption) leavesParcel(p *part) bool {
-	d, ok := r.discountOf(p)
-	if !ok || r.priced != coupon.OK || !d.Gives(&promo.Item{ProductID: promo.ShippingUnit}) {
+func (ev *Evaluation) leavesParcel(p *part) bool {
+	d, ok := ev.discountOf(p)
+	if !ok || ev.priced != coupon.OK || !d.Gives(&promo.Item{ProductID: promo.ShippingUnit}) {
 		return false
 	}
-	for i := range r.cart.order.Items {
-		it, line := &r.cart.order.Items[i], &r.stack.Result().Lines[i]
+	for i := range ev.cart.order.Items {
+		it, line := &ev.cart.order.Items[i], &ev.stack.Result().Lines[i]
 		if it.IsShipping() && line.DiscountQuantity < line.Quantity && line.SubtotalAmount() > 0 {
 			return true
 		}

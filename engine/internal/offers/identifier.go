@@ -24,13 +24,13 @@ func subjectOf(p *catalog.Project, typed string) string {
 
 // lessTyped is the limit less what was counted under the text as it was typed, before contacts were compared. Nothing
 // is added there any more.
-func (r *Redemption) lessTyped(p *part, l *catalog.Limit, zone *time.Location, subject, typed string) *catalog.Limit {
+func (ld *loader) lessTyped(p *redeemable, l *catalog.Limit, zone *time.Location, subject, typed string) *catalog.Limit {
 	if typed == subject {
 		return l
 	}
 	v := &p.Look.View
-	take := r.E.TakeOf(LimitAt(l, r.Now, zone), v, typed)
-	used := r.group.State.LookTakes(nil, v.Campaign, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0].Used
+	take := ld.E.TakeOf(LimitAt(l, ld.Now, zone), v, typed)
+	used := ld.group.State.LookTakes(nil, v.Campaign, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0].Used
 	if used == 0 {
 		return l
 	}

@@ -28,14 +28,14 @@ func once(id *core.Identity) bool {
 // the codes with what is asked of each, and the amount. Status, metadata, lines and session
 // change while the order goes its way. The customer is compared by sameCustomer, since one has
 // several names; only who has none is known by the profile.
-func (r *Redemption) orderFingerprint() uint64 {
-	f := r.E.core.Secret.NewFingerprinter(r.buffers.said)
+func (ld *loader) orderFingerprint() uint64 {
+	f := ld.E.core.Secret.NewFingerprinter(ld.buf.said)
 	f.AddInt(int64(core.OpRedeem))
-	f.AddString(r.req.Order.SourceID)
-	for i := range r.req.Redeemables {
-		q := &r.req.Redeemables[i]
-		if len(r.req.Redeemables) > 1 { // one alone is where the request is looked for
-			f.AddString(foldedCode(r.project, q.ID))
+	f.AddString(ld.req.Order.SourceID)
+	for i := range ld.req.Redeemables {
+		q := &ld.req.Redeemables[i]
+		if len(ld.req.Redeemables) > 1 { // one alone is where the request is looked for
+			f.AddString(foldedCode(ld.project, q.ID))
 		}
 		f.AddInt(q.Gift.Credits.Or(0))
 		f.AddInt(q.Reward.Points.Or(0))
@@ -43,13 +43,13 @@ func (r *Redemption) orderFingerprint() uint64 {
 			f.AddString(q.Reward.ID)
 		}
 	}
-	f.AddInt(saidAmount(r.req.Order))
-	f.AddString(r.req.Order.Currency)
-	if r.customer.nameless {
-		f.AddInt(int64(r.customer.profile.Hi))
+	f.AddInt(saidAmount(ld.req.Order))
+	f.AddString(ld.req.Order.Currency)
+	if ld.customer.nameless {
+		f.AddInt(int64(ld.customer.profile.Hi))
 	}
 	sum := f.Sum()
-	r.buffers.said = f.Buffer()
+	ld.buf.said = f.Buffer()
 	return sum
 }
 
@@ -64,26 +64,26 @@ func foldedCode(p *catalog.Project, text string) string {
 
 // sameCustomer reports whether the request speaks of the customer of the record, by whatever
 // name. Who was forgotten since is nobody's equal, and is not held against the order.
-func (r *Redemption) sameCustomer(rec *shard.Record) bool {
-	if !r.id.ByOrder() || !rec.ByOrder() || r.customer.nameless {
+func (ld *loader) sameCustomer(rec *shard.Record) bool {
+	if !ld.id.ByOrder() || !rec.ByOrder() || ld.customer.nameless {
 		return true
 	}
-	if r.isCustomer(&r.customer, rec.Customer) {
+	if ld.isCustomer(&ld.customer, rec.Customer) {
 		return true
 	}
-	now, err := r.E.IdentifyCustomer(r.C, r.project, r.req.Customer) // who was created with the first request
-	return err == nil && r.isCustomer(&now, rec.Customer)
+	now, err := ld.E.IdentifyCustomer(ld.C, ld.project, ld.req.Customer) // who was created with the first request
+	return err == nil && ld.isCustomer(&now, rec.Customer)
 }
 
-func (r *Redemption) isCustomer(c *CustomerRef, id coupon.ID) bool {
+func (ld *loader) isCustomer(c *CustomerRef, id coupon.ID) bool {
 	if id == (coupon.ID{}) || c.Source.IsZero() {
 		return id == c.ID && c.Source.IsZero() && c.Missing == nil
 	}
-	lead := func(id coupon.ID) coupon.ID { return r.E.core.ShardOf(id.Slot).State.Lead(id) }
+	lead := func(id coupon.ID) coupon.ID { return ld.E.core.ShardOf(id.Slot).State.Lead(id) }
 	if id == c.ID || lead(id) == lead(c.ID) || slices.Contains(c.guests, lead(id)) {
 		return true
 	}
-	_, there := r.E.core.ShardOf(id.Slot).State.CustomerProject(id)
+	_, there := ld.E.core.ShardOf(id.Slot).State.CustomerProject(id)
 	return !there && c.ID == (coupon.ID{}) && c.Missing == nil
 }
 
@@ -100,66 +100,66 @@ func saidAmount(o *wire.Order) (sum int64) {
 }
 
 // saidOf is the fingerprint that the identity of the request asks for.
-func (r *Redemption) saidOf(customer coupon.Hash) uint64 {
-	if r.id.ByOrder() {
-		return r.orderFingerprint()
+func (ld *loader) saidOf(customer coupon.Hash) uint64 {
+	if ld.id.ByOrder() {
+		return ld.orderFingerprint()
 	}
-	return r.fingerprint(customer)
+	return ld.fingerprint(customer)
 }
 
 // SameRequest reports whether the request is the one that left the record. It is compared
 // by the rule of the record, which an older release left or another setting of the project.
-func (r *Redemption) sameRequest(rec *shard.Record) bool {
+func (ld *loader) sameRequest(rec *shard.Record) bool {
 	switch {
-	case once(&r.id) && (!r.id.IsKeyed() || rec.Key != r.id.Key):
-		return rec.SameOrder(r.id.Version(), r.id.Fingerprint, saidAmount(r.req.Order)) && r.sameCustomer(rec)
+	case once(&ld.id) && (!ld.id.IsKeyed() || rec.Key != ld.id.Key):
+		return rec.SameOrder(ld.id.Version(), ld.id.Fingerprint, saidAmount(ld.req.Order)) && ld.sameCustomer(rec)
 	case rec.FPVersion == coupon.ListedFingerprintVersion:
-		return r.sameNumber(rec)
-	case rec.FPVersion == r.id.Version():
-		return rec.Fingerprint == r.id.Fingerprint && r.sameCustomer(rec)
+		return ld.sameNumber(rec)
+	case rec.FPVersion == ld.id.Version():
+		return rec.Fingerprint == ld.id.Fingerprint && ld.sameCustomer(rec)
 	case rec.FPVersion == coupon.FingerprintVersion:
-		return rec.Fingerprint == r.fingerprint(r.customer.Mark())
+		return rec.Fingerprint == ld.fingerprint(ld.customer.Mark())
 	case rec.FPVersion == coupon.KeyedOrderFingerprintVersion:
-		return r.req.Order != nil && rec.Fingerprint == r.orderFingerprint()
+		return ld.req.Order != nil && rec.Fingerprint == ld.orderFingerprint()
 	}
 	return true
 }
 
 // sameNumber reports whether the request is not for another order of the shop than the one of the record.
-func (r *Redemption) sameNumber(rec *shard.Record) bool {
+func (ld *loader) sameNumber(rec *shard.Record) bool {
 	number := shard.DetailOf(rec.Details, shard.TagOrderSource)
-	return len(number) == 0 || r.req.Order == nil || wire.Unnamed(r.req.Order.SourceID) || string(number) == r.req.Order.SourceID
+	return len(number) == 0 || ld.req.Order == nil || wire.Unnamed(ld.req.Order.SourceID) || string(number) == ld.req.Order.SourceID
 }
 
 // expectOrder has a look find what the order has redeemed.
-func (r *Redemption) expectOrder(q *shard.Query) {
-	q.Order, q.Codes, q.Past = nil, r.id.IsKeyed() && !r.isPast, r.isPast
-	if once(&r.id) {
-		q.Order = []byte(r.req.Order.SourceID)
+func (ld *loader) expectOrder(q *shard.Query) {
+	q.Order, q.Codes, q.Past = nil, ld.id.IsKeyed() && !ld.req.Past, ld.req.Past
+	if once(&ld.id) {
+		q.Order = []byte(ld.req.Order.SourceID)
 	}
 }
 
 // beginLook notes how far the journal has come, before memory, history and views are looked at.
-func (r *Redemption) beginLook() {
-	if (r.req.Order != nil || r.earlier.asked) && r.group != nil && r.replaces == nil {
-		r.seen = r.group.State.LastSeq()
+func (ld *loader) beginLook() {
+	if (ld.req.Order != nil || ld.earlier.asked) && ld.group != nil {
+		ld.seen = ld.group.State.LastSeq()
 	}
 }
 
 // lookBackFor looks in the history for what the order has redeemed of a code that was just
 // looked at. A code without a use that stands has nothing there.
-func (r *Redemption) lookBackFor(ref *codeRef, l *shard.Look) error {
+func (ld *loader) lookBackFor(ref *codeRef, l *shard.Look) error {
 	v := &l.View
-	if !once(&r.id) || l.HasReceipt || !v.Found || (v.Used == 0 || v.IsGift && r.id.IsKeyed()) && !r.isPast {
+	if !once(&ld.id) || l.HasReceipt || !v.Found || (v.Used == 0 || v.IsGift && ld.id.IsKeyed()) && !ld.req.Past {
 		return nil
 	}
 	archived, _ := ref.Group.State.Archived()
 	if archived < v.IssueSeq || archived == 0 {
 		return nil
 	}
-	found, err := redeemedFor(ref.Group, v, r.E.core.OrderKey(v.Project, r.req.Order.SourceID), []byte(r.req.Order.SourceID), r.isPast, &l.Receipt)
+	found, err := redeemedFor(ref.Group, v, ld.E.core.OrderKey(v.Project, ld.req.Order.SourceID), []byte(ld.req.Order.SourceID), ld.req.Past, &l.Receipt)
 	if err != nil {
-		return HistoryError(r.C, err)
+		return HistoryError(ld.C, err)
 	}
 	l.HasReceipt = found
 	return nil
@@ -224,3 +224,38 @@ func (e *Offers) identifyRedemption(c *core.Call, p *catalog.Project, req *wire.
 
 // SlotOfKey is where something new lies that follows from no name: a retry meets its receipt there.
 func SlotOfKey(id core.Identity) uint16 { return uint16(id.Key.Hi % coupon.Slots) }
+
+// fingerprint covers operation, redeemables, order, customer and metadata; not
+// path, tracking id, expansions or preferences. customer is the one identity
+// that stays the same before and after the customer came into being.
+func (ld *loader) fingerprint(customer coupon.Hash) uint64 {
+	f := ld.E.core.Secret.NewFingerprinter(ld.buf.said)
+	f.AddInt(int64(core.OpRedeem))
+	for i := range ld.req.Redeemables {
+		q := &ld.req.Redeemables[i]
+		f.AddString(q.Object)
+		f.AddString(q.ID)
+		if v, ok := q.Gift.Credits.Get(); ok {
+			f.AddInt(v)
+		} else {
+			f.AddAbsent()
+		}
+		if v, ok := q.Reward.Points.Get(); ok {
+			f.AddInt(v)
+		}
+		if q.Reward.ID != "" {
+			f.AddString(q.Reward.ID)
+		}
+	}
+	if ld.req.Order != nil {
+		f.Add(ld.buf.order)
+	} else {
+		f.AddAbsent()
+	}
+	f.AddInt(int64(customer.Hi))
+	f.AddInt(int64(customer.Lo))
+	f.Add(ld.req.Metadata)
+	sum := f.Sum()
+	ld.buf.said = f.Buffer()
+	return sum
+}

@@ -19,7 +19,7 @@ import (
 
 // knownLine is what is known of the product of one line.
 type knownLine struct {
-	r *Redemption
+	ev *Evaluation
 	goods
 	said *wire.OrderItem
 }
@@ -30,45 +30,47 @@ var _ promo.Known = (*knownLine)(nil)
 func (e *Offers) ItemAt(project uint32, item *wire.OrderItem, at int64) promo.Item {
 	v := e.core.Catalog.View()
 	it := toItem(item)
-	it.Known = &knownLine{&Redemption{E: e, View: v, project: v.Project(project), Now: at}, e.goodsOfLine(v, project, item), item}
+	ev := e.catalogEvaluation(v, v.Project(project))
+	ev.Now = at
+	it.Known = &knownLine{ev, e.goodsOfLine(v, project, item), item}
 	return it
 }
 
 // knowLines finds the products of the order, and fills in what the lines leave out: name,
 // price, metadata and ids. The request stays as it is: it is known again by what it says.
-func (r *Redemption) knowLines() {
-	r.order, r.lines, r.given = r.orderSaid(), r.lines[:0], r.given[:0]
-	if r.order == nil || len(r.order.Items) == 0 || !r.E.hasProducts(r.View, r.project.Ordinal) && !r.E.hasCollections(r.View, r.project) {
+func (ev *Evaluation) knowLines() {
+	ev.order, ev.lines, ev.given = ev.orderSaid(), ev.lines[:0], ev.given[:0]
+	if ev.order == nil || len(ev.order.Items) == 0 || !ev.E.hasProducts(ev.View, ev.project.Ordinal) && !ev.E.hasCollections(ev.View, ev.project) {
 		return
 	}
-	some, size := false, len(r.buffers.order)+len(r.req.Metadata)+len(r.req.TrackingID)
-	for i := range r.order.Items {
-		said := &r.order.Items[i]
-		k := knownLine{r, r.E.goodsOfLine(r.View, r.project.Ordinal, said), said}
-		r.lines = append(r.lines, k)
+	some, size := false, ev.orderBytes+len(ev.req.Metadata)+len(ev.req.TrackingID)
+	for i := range ev.order.Items {
+		said := &ev.order.Items[i]
+		k := knownLine{ev, ev.E.goodsOfLine(ev.View, ev.project.Ordinal, said), said}
+		ev.lines = append(ev.lines, k)
 		some = some || k.Product != nil || k.Sku != nil
 		size += k.size()
 	}
 	if !some {
 		return
 	}
-	full := *r.order
+	full := *ev.order
 	full.Items = slices.Clone(full.Items) // answers keep them
-	currency := cmp.Or(full.Currency, r.project.Currency)
-	for i := range r.lines {
-		r.lines[i].fillPrice(r.project, &full.Items[i], currency)
+	currency := cmp.Or(full.Currency, ev.project.Currency)
+	for i := range ev.lines {
+		ev.lines[i].fillPrice(ev.project, &full.Items[i], currency)
 		if size <= coupon.KeptBytesMax { // more could not be kept with the redemption
-			r.lines[i].fill(&full.Items[i])
+			ev.lines[i].fill(&full.Items[i])
 		}
 	}
-	r.order = &full
+	ev.order = &full
 }
 
 // lendLines lets rules and discounts ask for what is known of the lines. Gift cards are no goods.
-func (r *Redemption) lendLines() {
-	for i := range r.lines {
-		it := &r.cart.order.Items[i]
-		it.Known, it.Role = &r.lines[i], r.lines[i].role(it.Role)
+func (ev *Evaluation) lendLines() {
+	for i := range ev.lines {
+		it := &ev.cart.order.Items[i]
+		it.Known, it.Role = &ev.lines[i], ev.lines[i].role(it.Role)
 	}
 }
 
@@ -197,31 +199,31 @@ func (e *Offers) readGoods(g goods) goods {
 
 // In satisfies promo.Known.
 func (k *knownLine) In(collection string) promo.Answer {
-	v := k.r.View
-	d, ok := v.DocumentByRef(k.r.project.Ordinal, catalog.DocumentCollection, collection)
+	v := k.ev.View
+	d, ok := v.DocumentByRef(k.ev.project.Ordinal, catalog.DocumentCollection, collection)
 	if !ok {
 		return promo.Unknown
 	}
 	if of, says := strings.CutPrefix(k.said.SourceID, wire.SourceOfCollection); says || of == wire.SourceOther {
 		return promo.AnswerOf(says && (of == d.ID || of == d.Key))
 	}
-	set, ok := k.r.E.sets.of(v, d)
+	set, ok := k.ev.E.sets.of(v, d)
 	if !ok {
 		return promo.Unknown
 	}
-	if k.r.ofGoods && set.filter != nil {
+	if k.ev.ofGoods && set.filter != nil {
 		if !k.isGoods() {
 			return promo.No // "all that is not on sale" means no shipping
 		}
-		return promo.AnswerOf(k.r.E.meetsFilter(k.r.project, set.filter, k.r.Now, k.field))
+		return promo.AnswerOf(k.ev.E.meetsFilter(k.ev.project, set.filter, k.ev.Now, k.field))
 	}
-	return promo.AnswerOf(k.r.E.inSet(k.r.project, set, &k.goods, k.r.Now))
+	return promo.AnswerOf(k.ev.E.inSet(k.ev.project, set, &k.goods, k.ev.Now))
 }
 
 // isGoods reports a line that is neither shipping, nor a fee, nor a gift card.
 func (k *knownLine) isGoods() bool {
 	it := toItem(k.said)
-	it.Role = k.role(roleOf(k.r.project, &it))
+	it.Role = k.role(roleOf(k.ev.project, &it))
 	return it.IsGoods()
 }
 
@@ -241,7 +243,7 @@ func (k *knownLine) role(said promo.Role) promo.Role {
 	if k.Sku != nil {
 		known.SKUID = k.Sku.Key
 	}
-	return roleOf(k.r.project, &known)
+	return roleOf(k.ev.project, &known)
 }
 
 // field is what a filter asks of a line: its own metadata go before those of the product, and a product that is not
@@ -296,10 +298,10 @@ func (k *knownLine) Is(sku bool, id string) bool {
 
 // inCollection reports whether what a line of the order is of is in a collection, which is
 // named by its id or name. It is not known where there is no such collection.
-func (r *Redemption) inCollection(collection string, line int) (in, known bool) {
-	it := &r.cart.order.Items[line]
+func (ev *Evaluation) inCollection(collection string, line int) (in, known bool) {
+	it := &ev.cart.order.Items[line]
 	if it.Known == nil {
-		_, known = r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentCollection, collection)
+		_, known = ev.View.DocumentByRef(ev.project.Ordinal, catalog.DocumentCollection, collection)
 		return false, known
 	}
 	a := it.Known.In(collection)
@@ -308,36 +310,36 @@ func (r *Redemption) inCollection(collection string, line int) (in, known bool) 
 
 // isCollection reports whether a text that may name anything names a collection, or one that was
 // deleted: products and SKUs go before.
-func (r *Redemption) isCollection(text string) bool {
+func (in *input) isCollection(text string) bool {
 	is := func(kind catalog.DocumentKind) bool {
-		_, ok := r.View.DocumentByRef(r.project.Ordinal, kind, text)
+		_, ok := in.View.DocumentByRef(in.project.Ordinal, kind, text)
 		return ok
 	}
-	return r.View.HasDocuments() && (is(catalog.DocumentCollection) || is(catalog.DocumentFormer)) && !is(catalog.DocumentProduct) && !is(catalog.DocumentSKU)
+	return in.View.HasDocuments() && (is(catalog.DocumentCollection) || is(catalog.DocumentFormer)) && !is(catalog.DocumentProduct) && !is(catalog.DocumentSKU)
 }
 
 // productOf returns what is known of the product or SKU of a line.
-func (r *Redemption) productOf(line int) (metadata wire.Raw, price int64, priced bool) {
-	if len(r.lines) == 0 {
+func (ev *Evaluation) productOf(line int) (metadata wire.Raw, price int64, priced bool) {
+	if len(ev.lines) == 0 {
 		return nil, 0, false
 	}
-	k := &r.lines[line]
-	price, priced = k.price(r.project, r.cart.currency.String())
+	k := &ev.lines[line]
+	price, priced = k.price(ev.project, ev.cart.currency.String())
 	return k.metadata(), price, priced
 }
 
 // inSegment reports whether the customer of the request is in a segment, which is named by its
 // id or name. It is not known of nobody, nor where there is no such segment.
-func (r *Redemption) inSegment(segment string) (in, known bool) {
-	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentSegment, segment)
+func (in *input) inSegment(segment string) (member, known bool) {
+	d, ok := in.View.DocumentByRef(in.project.Ordinal, catalog.DocumentSegment, segment)
 	if !ok {
 		return false, false
 	}
-	who := r.who()
+	who := in.who()
 	if who == nil {
 		return false, false
 	}
-	return r.E.inSegment(r.View, r.project, d, who, r.customer.guests)
+	return in.E.inSegment(in.View, in.project, d, who, in.customer.guests)
 }
 
 // inSegment asks for one customer. guests are others who turn out to be the same.
@@ -389,4 +391,11 @@ func (e *Offers) summaryOf(p *catalog.Project, id coupon.ID) (wire.Raw, bool) {
 		err = json.Unmarshal(text, &summary)
 	}
 	return summary, err == nil
+}
+
+// catalogEvaluation returns an evaluation without a request, for matching lines against the catalog.
+func (e *Offers) catalogEvaluation(v catalog.View, p *catalog.Project) *Evaluation {
+	ev := new(Evaluation)
+	ev.input = &input{E: e, View: v, project: p}
+	return ev
 }

@@ -15,7 +15,6 @@ func (w *world) asked(more string, ask func(*offers.Redemption)) {
 	w.Helper()
 	r := w.Offers.NewRedemption(&w.Call, basetest.Request(w, "ANY", more))
 	defer r.Release()
-	r.Reads = true
 	w.OK(r.Begin(context.Background()))
 	_, _, err := r.Decide(context.Background())
 	w.OK(err)

@@ -30,15 +30,15 @@ type leftOut struct {
 }
 
 // appendLeftOut appends to the details which codes were left out, in the order of the request.
-func (r *Redemption) appendLeftOut(details []byte) []byte {
+func (ev *Evaluation) appendLeftOut(details []byte) []byte {
 	var list []leftOut
-	for i := range r.Parts {
-		p := &r.Parts[i]
+	for i := range ev.Parts {
+		p := &ev.Parts[i]
 		switch {
 		case p.skip != "":
 			list = append(list, leftOut{ID: p.asked.ID, Object: p.foreign(), Key: p.skip})
 		case p.check.Refuses:
-			e := r.refusalOf(p, &p.check)
+			e := ev.refusalOf(p, &p.check)
 			list = append(list, leftOut{p.asked.ID, p.foreign(), e.Key, e.Details, e.Field, e.LimitScope, e.LimitPeriod, e.LimitMeasure, e.ValidationRuleID, e.RuleKey})
 		}
 	}

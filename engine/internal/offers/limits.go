@@ -57,61 +57,61 @@ var measures = map[string]shard.Measure{
 
 // readLimits finds the limits that a use of the code meets, and how much of them is
 // taken.
-func (r *Redemption) readLimits(p *part) {
+func (ld *loader) readLimits(p *redeemable) {
 	p.limits, p.takes, p.meters, p.reserved, p.lacks = p.limits[:0], p.takes[:0], p.meters[:0], p.reserved[:0], ""
-	if p.elsewhere = p.there && r.isElsewhere(p); !p.there {
+	if p.elsewhere = p.there && ld.isElsewhere(p); !p.there {
 		return
 	}
-	own := p.limitsOf(r.Reads)
+	own := p.limitsOf(ld.readOnly)
 	if len(own)+len(p.rules) == 0 && !p.Look.View.Referral {
 		return
 	}
-	zone := r.zoneOf(p)
+	zone := ld.zoneOf(p.campaign)
 	for i := range own {
 		l, subject := &own[i], ""
-		if r.anyCustomer && byCustomer(l) || r.anySale && scopes[l.Scope] == shard.ScopeIdentifier {
+		if ld.assume.AnyCustomer && byCustomer(l) || ld.assume.AnyChannel && scopes[l.Scope] == shard.ScopeIdentifier {
 			continue
 		}
 		if l.Scope == wire.ScopePerBranch {
-			if l, subject = limitOfBranch(own, l, r.branch), r.branch; l == nil {
+			if l, subject = limitOfBranch(own, l, ld.branch), ld.branch; l == nil {
 				continue
 			}
 		}
 		if l.Scope == wire.ScopePerIdentifier {
-			typed := r.req.Identifiers[l.Identifier]
+			typed := ld.req.Identifiers[l.Identifier]
 			if typed == "" {
 				p.lacks = l.Identifier
 				continue
 			}
-			subject = subjectOf(r.project, typed)
-			l = r.lessTyped(p, l, zone, subject, typed)
+			subject = subjectOf(ld.project, typed)
+			l = ld.lessTyped(p, l, zone, subject, typed)
 		}
-		r.addLimit(p, LimitAt(l, r.countsAt(), zone), subject)
+		ld.addLimit(p, LimitAt(l, ld.countsAt(), zone), subject)
 	}
-	r.readRuleLimits(p)
+	ld.readRuleLimits(p)
 	if p.Look.View.Referral {
-		r.addReferralLimits(p)
+		ld.addReferralLimits(p)
 	}
 	if len(p.takes) == 0 {
 		return
 	}
-	p.meters = r.lookTakes(p.meters, p.Look.View.Campaign, p.takes)
-	r.lookReserved(p)
+	p.meters = ld.lookTakes(p.meters, p.Look.View.Campaign, p.takes)
+	ld.lookReserved(p)
 }
 
-func (r *Redemption) addLimit(p *part, l *limit, subject string) {
+func (ld *loader) addLimit(p *redeemable, l *limit, subject string) {
 	p.limits = append(p.limits, l)
-	p.takes = append(p.takes, r.E.TakeOf(l, &p.Look.View, subject))
-	r.findReserved(p, len(p.limits)-1, subject)
+	p.takes = append(p.takes, ld.E.TakeOf(l, &p.Look.View, subject))
+	ld.findReserved(p, len(p.limits)-1, subject)
 }
 
 // lookTakes reads the meters of takes. Guests who turn out to be the customer count as the
 // customer.
-func (r *Redemption) lookTakes(meters []shard.MeterView, campaign uint32, takes []shard.Take) []shard.MeterView {
-	state, customer := r.group.State, &r.customer
-	meters = state.LookTakes(meters, campaign, takes, customer.ID, r.session.name)
+func (ld *loader) lookTakes(meters []shard.MeterView, campaign uint32, takes []shard.Take) []shard.MeterView {
+	state, customer := ld.group.State, &ld.customer
+	meters = state.LookTakes(meters, campaign, takes, customer.ID, ld.session.name)
 	for _, id := range state.Apart(customer.ID, customer.guests) {
-		for i, m := range state.LookTakes(nil, campaign, takes, id, r.session.name) {
+		for i, m := range state.LookTakes(nil, campaign, takes, id, ld.session.name) {
 			if takes[i].ByCustomer {
 				meters[i].Used += m.Used
 				meters[i].Reserved += m.Reserved
@@ -171,20 +171,20 @@ func (e *Offers) passPeriods(ctx context.Context, call *core.Call, g *core.Shard
 
 // refusalOf turns what the shard says of one code into the answer, which names the code
 // and the limit.
-func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
-	e := r.refusalOfCode(p, c)
+func (ev *Evaluation) refusalOf(p *part, c *shard.Check) *wire.Error {
+	e := ev.refusalOfCode(p, c)
 	switch {
-	case c == r.full:
+	case c == ev.full:
 		e.LimitScope = wire.ScopeSessionsPerCustomer
 		e.Details = "The customer has " + strconv.FormatInt(c.Actual, 10) + " open reservations"
-	case c.Outcome == coupon.OrderRules && p.Look.View.IsGift && r.takesNoCard():
+	case c.Outcome == coupon.OrderRules && p.Look.View.IsGift && ev.takesNoCard():
 		e.Details = noCardForCards
 	case c.Outcome == coupon.RedemptionRules && p.elsewhere:
-		e.Field, e.Details = "branch", r.whereItHolds(p.campaign)
+		e.Field, e.Details = "branch", ev.whereItHolds(p.campaign)
 	case c.Outcome == coupon.RedemptionRules && p.lacks != "":
 		e.Field, e.LimitScope = "identifiers."+p.lacks, wire.ScopePerIdentifier
 		e.Details = fmt.Sprintf("The campaign has a limit per %s, but the request does not specify one", p.lacks)
-	case c.Outcome == coupon.QuantityExceeded && r.exceedsReferrals(p):
+	case c.Outcome == coupon.QuantityExceeded && ev.exceedsReferrals(p):
 		e.LimitScope, e.Details = "", secondReferral
 	case p.take > 0:
 		l := p.limits[p.take-1]
@@ -199,7 +199,7 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 			e.Details = strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + takenWords(l)
 		}
 	}
-	e.ShopperMessage, e.Lacks = r.forShopper(p, c, e), r.lacksOf(p, c.Outcome)
+	e.ShopperMessage, e.Lacks = ev.forShopper(p, c, e), ev.lacksOf(p, c.Outcome)
 	return e
 }
 
@@ -226,20 +226,4 @@ func takenWords(l *limit) (text string) {
 		text += " this " + l.Period
 	}
 	return text
-}
-
-// refuse ends a request that is refused as a whole. Who asks for an offer is told of each
-// code.
-func (r *Redemption) refuse() error {
-	if r.validates || r.isAllBeyond() {
-		return nil
-	}
-	return r.Refusal()
-}
-
-// Refusal is the answer to a request that is refused as a whole.
-func (r *Redemption) Refusal() *wire.Error {
-	check, p := r.refused()
-	r.blamed = p
-	return r.refusalOf(p, check)
 }

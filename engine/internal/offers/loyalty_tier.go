@@ -257,13 +257,13 @@ func (s *standing) add(rec *shard.Record) bool {
 }
 
 // priceByTier has a reward cost what it does for the member.
-func (r *Redemption) priceByTier(p *part) error {
+func (ld *loader) priceByTier(p *redeemable) error {
 	if p.reward == nil || p.pays() {
 		return nil
 	}
-	tier, err := r.E.tierOfCard(r.C, r.View, &p.Look.View, nil)
+	tier, err := ld.E.tierOfCard(ld.C, ld.View, &p.Look.View, nil)
 	if tier != nil {
-		p.reward.points, p.reward.byBalance = tier.Costs(r.View, r.View.Document(p.reward.assignment), p.reward.points), true
+		p.reward.points, p.reward.byBalance = tier.Costs(ld.View, ld.View.Document(p.reward.assignment), p.reward.points), true
 	}
 	return err
 }

@@ -22,13 +22,13 @@ func isLack(o coupon.Outcome) bool {
 
 // lacksOf says what the request would need for a code that is refused; nil where nothing that it could say would help. It asks
 // the discount, the rules and the checks of the shard once more, and all of them: a refusal tells only the first.
-func (r *Redemption) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
-	if !isLack(refusal) || !p.there || r.isCancelled() || r.paid.isLess || p.Look.View.IsGift && r.takesNoCard() {
+func (ev *Evaluation) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
+	if !isLack(refusal) || !p.there || ev.isCancelled() || ev.paid.isLess || p.Look.View.IsGift && ev.takesNoCard() {
 		return nil
 	}
 	out := &wire.Lacks{NotYet: !p.closed && !p.elsewhere && p.lacks == "" && p.pointsFit()}
-	if _, ok := r.discountOf(p); ok {
-		out.Needs = p.discount.Needs(r.cart.order.Items, false)
+	if _, ok := ev.discountOf(p); ok {
+		out.Needs = p.discount.Needs(ev.cart.order.Items, false)
 		if refusal == coupon.NoEffect && p.discount.Kind == promo.Unit {
 			out.Needs = append(out.Needs, wire.Need{Kind: wire.NeedShipping})
 		}
@@ -38,7 +38,7 @@ func (r *Redemption) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
 		if one.rules == nil || p.scopeOfCard(one).refusal != coupon.OK {
 			return nil
 		}
-		q := r.ruleRequest(p, one)
+		q := ev.ruleRequest(p, one)
 		needs, mendable := one.rules.Lacks(&q)
 		out.Needs, out.NotYet = append(out.Needs, needs...), out.NotYet && mendable
 	}
@@ -58,20 +58,20 @@ func (r *Redemption) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
 	if v := &p.Look.View; v.IsGift && v.Balance == 0 {
 		out.NotYet = false // the shard says so once an order wants something of it
 	}
-	if out.Needs = r.namedNeeds(out.Needs); len(out.Needs) == 0 {
+	if out.Needs = ev.namedNeeds(out.Needs); len(out.Needs) == 0 {
 		return nil
 	}
 	return out
 }
 
 // termsOf says what a code gives and asks. Who has not shown the PIN of a card learns nothing.
-func (r *Redemption) termsOf(p *part) *wire.Terms {
+func (ev *Evaluation) termsOf(p *part) *wire.Terms {
 	if !p.there || p.facts.PIN != coupon.OK {
 		return nil
 	}
 	out := new(wire.Terms)
 	if p.campaign != nil {
-		open, closed := r.branchNames(p.campaign)
+		open, closed := ev.branchNames(p.campaign)
 		if out.Campaign, out.Branches = p.campaign.Name, open; len(open) == 0 {
 			out.Branches = closed // no name would mean everywhere
 		}
@@ -79,40 +79,40 @@ func (r *Redemption) termsOf(p *part) *wire.Terms {
 	if until := min(p.Look.View.Until, p.facts.CampaignUntil); until != shard.AlwaysUntil {
 		out.ExpirationDate = wire.Time(until)
 	}
-	if d, ok := r.discountOf(p); ok {
+	if d, ok := ev.discountOf(p); ok {
 		of, except := p.discount.For()
-		out.Discount, out.For, out.NotFor = d.Shown(), r.namedGoods(of), r.namedGoods(except)
-		out.Needs = p.discount.Needs(r.cart.order.Items, true)
+		out.Discount, out.For, out.NotFor = d.Shown(), ev.namedGoods(of), ev.namedGoods(except)
+		out.Needs = p.discount.Needs(ev.cart.order.Items, true)
 		for _, u := range p.discount.Counted() {
-			u.Of = r.namedGoods(u.Of)
+			u.Of = ev.namedGoods(u.Of)
 			out.Units = append(out.Units, u)
 		}
 	}
 	for i := range p.rules {
 		if one := &p.rules[i]; one.rules != nil {
-			q := r.ruleRequest(p, one)
-			if who := core.AsShopper(r.C); who != nil && who.Entered {
+			q := ev.ruleRequest(p, one)
+			if who := core.AsShopper(ev.C); who != nil && who.Entered {
 				q.HideCustomer = false // it would hide that the code is for a first order, and she knows of her own
 			}
 			out.Needs = append(out.Needs, one.rules.Needs(&q)...)
 		}
 	}
-	out.Needs = r.namedNeeds(out.Needs)
+	out.Needs = ev.namedNeeds(out.Needs)
 	return out
 }
 
 // TermsForShopper are those of the offer that was just tried; nil for none. What has no shape is one need of the kind NeedOther.
 // What stands in the way now is told by UnmetForShopper.
-func (r *Redemption) TermsForShopper() *wire.Terms {
-	all := r.termsOf(&r.Parts[0])
+func (ev *Evaluation) TermsForShopper() *wire.Terms {
+	all := ev.termsOf(&ev.Parts[0])
 	if all == nil {
 		return nil
 	}
 	needs := slices.DeleteFunc(all.Needs, func(n wire.Need) bool {
 		return n.Kind == wire.NeedCustomer || n.Kind == wire.NeedOrder || n.Kind == wire.NeedOther && n.Message == ""
 	})
-	limits, untold := r.limitsForShopper(&r.Parts[0])
-	if untold || r.asksMore(&r.Parts[0]) {
+	limits, untold := ev.limitsForShopper(&ev.Parts[0])
+	if untold || ev.asksMore(&ev.Parts[0]) {
 		needs = append(needs, wire.Need{Kind: wire.NeedOther})
 	}
 	if len(needs)+len(all.For)+len(all.NotFor)+len(all.Branches)+len(all.Units)+len(limits) == 0 {
@@ -123,8 +123,8 @@ func (r *Redemption) TermsForShopper() *wire.Terms {
 	for _, n := range needs {
 		named = append(named, n.Of...)
 	}
-	for _, g := range r.namedGoods(named) {
-		if in := r.namesIn(g); len(in.Goods) > 0 {
+	for _, g := range ev.namedGoods(named) {
+		if in := ev.namesIn(g); len(in.Goods) > 0 {
 			out.Collections = append(out.Collections, in)
 		}
 	}
@@ -132,18 +132,18 @@ func (r *Redemption) TermsForShopper() *wire.Terms {
 }
 
 // namesIn says what a collection lists. One with a filter has no names: to find them, each product would be looked at.
-func (r *Redemption) namesIn(g wire.NamedGoods) (out wire.CollectionNames) {
-	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentCollection, g.ID)
+func (in *input) namesIn(g wire.NamedGoods) (out wire.CollectionNames) {
+	d, ok := in.View.DocumentByRef(in.project.Ordinal, catalog.DocumentCollection, g.ID)
 	if !ok || g.Object != objectCollection {
 		return out
 	}
-	all := r.E.renderCollection(r.View, d).Products
+	all := in.E.renderCollection(in.View, d).Products
 	shown := all[:min(len(all), goodsNamedMax)]
 	out.Name, out.More = g.Name, int64(len(all)-len(shown))
 	for _, it := range shown {
-		name := r.nameOf(wire.NamedGoods{Object: it.Object, ID: it.ID}).Name
+		name := in.nameOf(wire.NamedGoods{Object: it.Object, ID: it.ID}).Name
 		if it.ProductID != "" { // a variant is called "size 31"
-			name = r.nameOf(wire.NamedGoods{ID: it.ProductID}).Name + " " + name
+			name = in.nameOf(wire.NamedGoods{ID: it.ProductID}).Name + " " + name
 		}
 		out.Goods = append(out.Goods, name)
 	}
@@ -151,9 +151,9 @@ func (r *Redemption) namesIn(g wire.NamedGoods) (out wire.CollectionNames) {
 }
 
 // namedNeeds gives the goods of needs their names, and says each thing once: who needs 60.00 of shoes needs a shoe.
-func (r *Redemption) namedNeeds(needs []wire.Need) (out []wire.Need) {
+func (in *input) namedNeeds(needs []wire.Need) (out []wire.Need) {
 	for i := range needs {
-		needs[i].Of, needs[i].Except = r.namedGoods(needs[i].Of), r.namedGoods(needs[i].Except)
+		needs[i].Of, needs[i].Except = in.namedGoods(needs[i].Of), in.namedGoods(needs[i].Except)
 	}
 	for _, n := range needs {
 		isOfSame := func(m wire.Need) bool { return slices.Equal(m.Of, n.Of) && slices.Equal(m.Except, n.Except) }
@@ -168,12 +168,12 @@ func (r *Redemption) namedNeeds(needs []wire.Need) (out []wire.Need) {
 	return out
 }
 
-func (r *Redemption) namedGoods(all []wire.NamedGoods) (out []wire.NamedGoods) {
+func (in *input) namedGoods(all []wire.NamedGoods) (out []wire.NamedGoods) {
 	for i, g := range all {
 		if i > 0 && all[i-1].ID == g.ID {
 			continue // a plain text in a rule stands for a product and for a SKU
 		}
-		if g = r.nameOf(g); !slices.ContainsFunc(out, func(had wire.NamedGoods) bool { return had.ID == g.ID }) {
+		if g = in.nameOf(g); !slices.ContainsFunc(out, func(had wire.NamedGoods) bool { return had.ID == g.ID }) {
 			out = append(out, g)
 		}
 		if len(out) == goodsNamedMax {
@@ -186,14 +186,14 @@ func (r *Redemption) namedGoods(all []wire.NamedGoods) (out []wire.NamedGoods) {
 const objectCollection = "products_collection"
 
 // nameOf finds goods in the catalog.
-func (r *Redemption) nameOf(g wire.NamedGoods) wire.NamedGoods {
+func (in *input) nameOf(g wire.NamedGoods) wire.NamedGoods {
 	if g.Name = cmp.Or(g.Name, g.ID); g.Object == objectCollection {
-		if d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentCollection, g.ID); ok {
+		if d, ok := in.View.DocumentByRef(in.project.Ordinal, catalog.DocumentCollection, g.ID); ok {
 			g.ID, g.Name = d.ID, d.Key
 		}
 		return g
 	}
-	switch found := r.E.FindGoods(r.View, r.project.Ordinal, "", "", g.ID, g.Object); {
+	switch found := in.E.FindGoods(in.View, in.project.Ordinal, "", "", g.ID, g.Object); {
 	case found.Sku != nil:
 		return wire.NamedGoods{Object: wire.ObjectSKU, ID: found.Sku.ID, Name: cmp.Or(found.own.SKU, found.Sku.Key, g.ID)}
 	case found.Product != nil:

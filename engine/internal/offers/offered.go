@@ -98,84 +98,6 @@ func (e *Offers) offerOf(c *catalog.Campaign) Offer {
 		Campaign: c.Ordinal, created: c.Created}
 }
 
-// TryCampaign tries a code that a campaign could give, in place of the last offer.
-func (r *Redemption) TryCampaign(ctx context.Context, c *catalog.Campaign) error {
-	one := r.E.offerOf(c)
-	_, err := r.Try(ctx, &one)
-	return err
-}
-
-// BeginOffers does what is the same for all offers. Afterwards all that is read is as new as the
-// request (P1).
-func (r *Redemption) BeginOffers(ctx context.Context) error {
-	r.validates, r.Reads = true, true
-	own := *r.req // what is tried is written into it
-	r.req = &own
-	if err := r.E.core.MayEvaluate(ctx, r.C, core.RoleViewer); err != nil {
-		return err
-	}
-	if err := r.E.core.Current(ctx, r.C, r.E.core.CatLog); err != nil {
-		return err
-	}
-	for _, g := range r.E.core.Shards {
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return core.Replication(r.C, err)
-		}
-	}
-	r.Proved = true
-	r.View = r.E.core.Catalog.View()
-	if err := core.StillAllowed(r.C, r.View); err != nil {
-		return err
-	}
-	if err := r.findSpot(); err != nil {
-		return err
-	}
-	r.project = ProjectOf(r.C, r.View)
-	if err := r.findCustomer(); err != nil {
-		return err
-	}
-	if r.customer.Missing != nil { // shops ask with an id of their own, for somebody who never bought
-		r.customer = r.E.customerBySource(r.project, &wire.Customer{SourceID: r.req.Customer.ID})
-	}
-	if err := r.readKnownCurrency(ctx); err != nil {
-		return err
-	}
-	r.known.held = true
-	r.readOrder()
-	return r.checkKept()
-}
-
-// Try evaluates one offer, and reports whether a redemption of it would pass. What it does to the
-// order stands in r until the next one.
-func (r *Redemption) Try(ctx context.Context, o *Offer) (bool, error) {
-	var err error
-	r.offering = true
-	if o.stack != nil {
-		r.req.Redeemables = o.asked[:]
-		err = r.findCodes()
-	} else {
-		r.Parts, r.sorted, r.chosen, r.group = r.Alone[:], r.sorted[:0], r.chosen[:0], nil
-		r.wanted, r.stacked = o.asked[:], coupon.Hash{}
-		err = r.addCode(0, o.Ref)
-	}
-	if r.group == nil {
-		r.group = r.E.core.Shards[0]
-	}
-	if err == nil {
-		r.prepareQueries()
-		_, _, err = r.Decide(ctx)
-	}
-	if err != nil {
-		if o.stack != nil && notTogether(err) {
-			r.chosen = r.chosen[:0]
-			return false, nil
-		}
-		return false, err
-	}
-	check, _ := r.refused()
-	return check == nil, nil
-}
-
 // notTogether reports a stack that the project's rules or its shards do not let through as a whole:
 // no offer, and no mistake of who asks.
 func notTogether(err error) bool {
@@ -197,25 +119,25 @@ func (r *codeRef) imagine(l *shard.Look) {
 // ValidatePromotions finds the promotion tiers that apply to an order now, the best first: each
 // to the order as it came, as if it were the only one.
 func (e *Offers) ValidatePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	r := e.NewRedemption(&c, req)
-	defer r.Release()
-	if err := r.BeginOffers(ctx); err != nil {
+	q, err := e.NewQualifier(ctx, &c, req, Assumptions{})
+	if err != nil {
 		return nil, err
 	}
+	defer q.Release()
 	out := &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}, TrackingID: req.TrackingID}
-	offers := e.offers.of(e, r.View, r.project)
+	offers := e.offers.of(e, q.View, q.project)
 	for i := range offers {
 		if offers[i].tier == nil {
 			continue
 		}
-		fits, err := r.Try(ctx, &offers[i])
+		ev, err := q.Try(ctx, &offers[i])
 		if err != nil {
 			return nil, err
 		}
-		if !fits {
+		if !ev.Applies() {
 			continue
 		}
-		one, err := r.promotionOffer()
+		one, err := ev.promotionOffer()
 		if err != nil {
 			return nil, core.AsWire(&c, err)
 		}
@@ -224,14 +146,14 @@ func (e *Offers) ValidatePromotions(ctx context.Context, c core.Call, req *wire.
 	slices.SortStableFunc(out.Promotions, func(a, b wire.PromotionOffer) int {
 		return cmp.Or(cmp.Compare(b.AppliedDiscountAmount, a.AppliedDiscountAmount), cmp.Compare(a.Hierarchy, b.Hierarchy))
 	})
-	out.Valid, out.AsOf = len(out.Promotions) > 0, wire.Time(max(r.Now, e.core.Clock.UnixMilli()))
+	out.Valid, out.AsOf = len(out.Promotions) > 0, wire.Time(max(q.Now, e.core.Clock.UnixMilli()))
 	return out, nil
 }
 
 // promotionOffer renders the tier that was tried last.
-func (r *Redemption) promotionOffer() (*wire.PromotionOffer, error) {
-	p := r.chosen[0]
-	order, err := r.steps().Whole()
+func (ev *Evaluation) promotionOffer() (*wire.PromotionOffer, error) {
+	p := ev.chosen[0]
+	order, err := ev.steps().Whole()
 	if err != nil {
 		return nil, err
 	}

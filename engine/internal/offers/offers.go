@@ -29,6 +29,7 @@ type Offers struct {
 
 	// What was read of documents of the catalog, so that a redemption does not read them again.
 	discounts    discountCache
+	stacking     core.Decoded[catalog.Project, wire.StackingRules]
 	schedules    scheduleCache
 	tiers        tierCache
 	offers       offerCache
@@ -42,18 +43,18 @@ type Offers struct {
 	Rewards      core.DocumentCache[RewardContent]
 	LoyaltyTiers core.DocumentCache[LoyaltyTierContent]
 
-	CodePools        codePools
-	kept             core.DocumentCache[keptContent]
-	Zones            zones
-	pool             sync.Pool // of *redemption
-	liveViews        liveViews
-	codeSums         codeSums
-	typos            typos
-	shopperLanguages map[string]*shopperLanguage
-	GiveBacks        giveBacks
-	RecentEdits      recentEdits
-	sparing          atomic.Bool // see sparesOrders
-	exclusives       exclusiveCampaigns
+	CodePools                           codePools
+	kept                                core.DocumentCache[keptContent]
+	Zones                               zones
+	checkouts, redemptions, evaluations sync.Pool
+	liveViews                           liveViews
+	codeSums                            codeSums
+	typos                               typos
+	shopperLanguages                    map[string]*shopperLanguage
+	GiveBacks                           giveBacks
+	RecentEdits                         recentEdits
+	sparing                             atomic.Bool // see sparesOrders
+	exclusives                          exclusiveCampaigns
 }
 
 // New returns offers that have opened nothing yet.

@@ -146,33 +146,34 @@ const costsLess = "The order total has dropped since an earlier redemption. Firs
 	"codes with POST /v1/orders/{id}/changes, or send either the full total or the exact balance due"
 
 // followBought finds out which order the request means.
-func (r *Redemption) followBought(o *ShopOrder, b *boughtOrder) {
-	if b.whole == 0 || r.listed() != nil || !r.meansBought(o) {
+func (ld *loader) followBought(o *ShopOrder, b *boughtOrder) {
+	if b.whole == 0 || ld.listed() != nil || !ld.meansBought(o) {
 		return
 	}
-	r.knowLines() // as it says them, with their products
-	meant, isLess := b.meant(r.order)
-	if isLess && !r.validates { // whoever asks what a code would give may ask for another order
+	ev := newEvaluation(&ld.input) // completes the lines from the catalog
+	defer ev.release()
+	meant, isLess := b.meant(ev.order)
+	if isLess && !ld.quote { // whoever asks what a code would give may ask for another order
 		// A project of v1.1.0 may say a part of what is left.
-		r.paid.isLess = EvaluationOf(r.project) >= wire.EvaluationOfGoods || len(r.order.Items) > 0 || saidAmount(r.order) > b.order.Amount.Value-slices.Max(b.taken)
+		ld.paid.isLess = EvaluationOf(ld.project) >= wire.EvaluationOfGoods || len(ev.order.Items) > 0 || saidAmount(ev.order) > b.order.Amount.Value-slices.Max(b.taken)
 	}
-	if meant != nil && len(r.buffers.order)+len(r.req.Metadata)+len(r.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
-		meant.Items = r.req.Order.Items // more could not be kept with the redemption
+	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
+		meant.Items = ld.req.Order.Items // more could not be kept with the redemption
 	}
-	r.paid.meant = meant
+	ld.paid.meant = meant
 }
 
 // meansBought reports whether the request may mean what was redeemed on. A validation asks for its own codes anew, and a
 // discount of v1.1.0 is computed from what the request says.
-func (r *Redemption) meansBought(o *ShopOrder) bool {
-	for i := range r.Parts {
-		if d, ok := r.discountOf(&r.Parts[i]); ok && !d.OfGoods {
+func (ld *loader) meansBought(o *ShopOrder) bool {
+	for i := range ld.Codes {
+		if d := ld.Codes[i].discount; d != nil && !d.OfGoods {
 			return false
 		}
 	}
-	return !r.validates || !slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool {
+	return !ld.quote || !slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool {
 		s, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
-		return err != nil || s != nil && slices.ContainsFunc(s.children, func(red shard.Record) bool { return r.named(&red) != nil })
+		return err != nil || s != nil && slices.ContainsFunc(s.children, func(red shard.Record) bool { return ld.named(&red) != nil })
 	})
 }
 

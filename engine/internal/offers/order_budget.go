@@ -27,41 +27,41 @@ func (p *part) countsOrder(refuses bool) bool {
 
 // unpriced says why nobody knows what the order costs in the project's currency. Whoever asks
 // without an order asks for any.
-func (r *Redemption) unpriced() coupon.Outcome {
+func (ev *Evaluation) unpriced() coupon.Outcome {
 	switch {
-	case r.AnyOrder:
+	case ev.assume.AnyOrder:
 		return coupon.OK
-	case !r.cart.has:
+	case !ev.cart.has:
 		return coupon.MissingOrder
-	case r.priced == coupon.OK && r.cart.isForeign():
+	case ev.priced == coupon.OK && ev.cart.isForeign():
 		return coupon.CurrencyMismatch
 	}
-	return r.priced
+	return ev.priced
 }
 
 // countOrder notes what the order costs, as its record will have it.
-func (r *Redemption) countOrder(p *part) {
-	if !p.countsOrder(false) || r.unpriced() != coupon.OK {
+func (ev *Evaluation) countOrder(p *part) {
+	if !p.countsOrder(false) || ev.unpriced() != coupon.OK {
 		return
 	}
-	result := r.stack.Result()
-	if p.use.Order = result.InitialAmount; !r.several() {
-		p.use.Order = result.Amount - r.addedAlone(p, result)
+	result := ev.stack.Result()
+	if p.use.Order = result.InitialAmount; !ev.several() {
+		p.use.Order = result.Amount - ev.addedAlone(p, result)
 	}
 }
 
 // addedAlone is what the free units cost that the only code of a request has put into the order. Its record has them in the
 // amount of the order, and sums leave them out, but for discounts of v1.1.0.
-func (r *Redemption) addedAlone(p *part, result *promo.Result) int64 {
-	if !r.isOfGoods(p) {
+func (ev *Evaluation) addedAlone(p *part, result *promo.Result) int64 {
+	if !ev.isOfGoods(p) {
 		return 0
 	}
 	return result.Amount - result.InitialAmount
 }
 
 // withAdded is the details of the only code, with that.
-func (r *Redemption) withAdded(p *part, result *promo.Result) []byte {
-	cost := r.addedAlone(p, result)
+func (ev *Evaluation) withAdded(p *part, result *promo.Result) []byte {
+	cost := ev.addedAlone(p, result)
 	if cost == 0 {
 		return p.use.Details
 	}
@@ -69,21 +69,21 @@ func (r *Redemption) withAdded(p *part, result *promo.Result) []byte {
 }
 
 // countOnce leaves the order out where a code before this one counts it already.
-func (r *Redemption) countOnce(p *part) {
+func (ev *Evaluation) countOnce(p *part) {
 	for i := range p.takes {
 		t := &p.takes[i]
 		t.Again = t.Measure == shard.MeasureOrder &&
-			slices.ContainsFunc(r.chosen, func(before *part) bool { return t.IsAmong(before.takes) })
+			slices.ContainsFunc(ev.chosen, func(before *part) bool { return t.IsAmong(before.takes) })
 	}
 }
 
 // shareOrder has the order count until the last of the codes is given back that count it, once all nodes know that rule.
-func (r *Redemption) shareOrder(ctx context.Context) (err error) {
-	r.shares = false
-	if slices.ContainsFunc(r.chosen, func(p *part) bool {
+func (co *checkout) shareOrder(ctx context.Context) (err error) {
+	co.shares = false
+	if slices.ContainsFunc(co.ev.chosen, func(p *part) bool {
 		return slices.ContainsFunc(p.takes, func(t shard.Take) bool { return t.Again })
 	}) {
-		r.shares, err = r.E.sparesOrders(ctx)
+		co.shares, err = co.E.sparesOrders(ctx)
 	}
-	return OrNil(r.C, err)
+	return OrNil(co.C, err)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -157,22 +156,22 @@ func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out 
 	if err := x.compose(e, c); err != nil {
 		return true, err
 	}
-	r, err := x.redemption(ctx, e, c)
+	r, err := x.newCheckout(e, c)
 	if err != nil {
 		return true, err
 	}
 	defer r.Release()
-	if known, err := x.decide(ctx, r); known || err != nil {
+	if err := r.evaluateOrder(ctx); err != nil {
 		return true, err
 	}
-	if err := x.expected(c, r); err != nil {
+	if err := x.expected(c, r.ev); err != nil {
 		return true, err
 	}
 	if x.req.Dry {
-		if err := r.imagine(out); err != nil {
+		if err := r.imagine(r, out); err != nil {
 			return true, err
 		}
-		x.due(r).fill(out)
+		x.due(r.ev).fill(out)
 		return true, nil
 	}
 	if x.writes != nil {
@@ -184,15 +183,18 @@ func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out 
 		return true, err
 	}
 	x.proposed = true
-	reply, err := r.Propose(ctx)
+	reply, err := r.propose(ctx, r)
 	if err != nil {
 		return true, err
 	}
-	if reply.Outcome == coupon.InvalidRollback || len(r.Parts) == 0 && ofRequest(reply.Outcome) {
+	if reply.Outcome == coupon.InvalidRollback || len(r.Codes) == 0 && ofRequest(reply.Outcome) {
 		return true, core.Refused(c, reply.Outcome, "")
 	}
-	if done, err := r.Settle(ctx, &reply); !done || err != nil {
+	if done, err := r.settle(ctx, &reply); !done || err != nil {
 		return done, err
+	}
+	if reply.Outcome != coupon.OK {
+		return true, r.declineError(&reply, nil)
 	}
 	var rec shard.Record
 	if ok, err := Record(x.g, reply.Seq, &rec); !ok {
@@ -265,72 +267,4 @@ func (x *replacement) mayChange(e *Offers, c *core.Call) error {
 		return core.Refused(c, coupon.InvalidRollback, "The project's rollback window (rollback_window_seconds) has passed")
 	}
 	return nil
-}
-
-// redemption is the request by which the order redeems anew.
-func (x *replacement) redemption(ctx context.Context, e *Offers, c *core.Call) (*Redemption, error) {
-	req := &wire.RedeemRequest{Order: x.now, Redeemables: x.redeemables(e), Session: x.req.Session, TrackingID: x.req.TrackingID, Metadata: x.req.Metadata, Sold: x.req.Sold}
-	if who := x.customer(e); who != (coupon.ID{}) {
-		req.Customer = &wire.Customer{ID: e.CustomerID(who)}
-	}
-	for i := range req.Redeemables {
-		if req.Redeemables[i].Reward != (wire.RewardUse{}) {
-			return nil, core.Field(c, wire.KeyNotSupported, fmt.Sprintf("redeemables[%d].reward", i), "Points are spent in a separate redemption, which an order change does not affect")
-		}
-	}
-	r := e.NewRedemption(c, req)
-	r.replaces, r.View, r.project, r.Proved, r.Reads = x, e.core.Catalog.View(), x.p, true, x.req.Dry
-	err := r.checkSold()
-	if r.readRules(); err == nil {
-		err = r.findCodes()
-	}
-	if err == nil && r.group != nil && r.group != x.g {
-		err = core.Field(c, wire.KeyNotSupported, "redeemables", "is on a different shard than the order's redemptions; stacking across shards is not supported")
-	}
-	if r.group = x.g; err == nil {
-		err = r.findCustomer()
-	}
-	if err == nil {
-		r.id, r.seen = x.id, x.seen
-		r.readOrder()
-		r.prepareQueries()
-		err = errors.Join(r.checkSchemas(), r.checkKept())
-	}
-	if err != nil {
-		r.Release()
-		return nil, err
-	}
-	return r, nil
-}
-
-// decide evaluates the order with its codes. known: it is refused, and err says why.
-func (x *replacement) decide(ctx context.Context, r *Redemption) (known bool, err error) {
-	if len(r.Parts) > 0 {
-		_, known, err := r.Decide(ctx)
-		if !known && len(r.chosen) == 0 && x.sale == nil { // all codes of a sale went beyond their limits
-			err = x.composeSale(r.E, r.C)
-		}
-		return known && !r.Reads, err
-	}
-	r.Now = max(r.E.core.Clock.UnixMilli(), x.g.State.Now())
-	r.knowLines()
-	r.cart.fill(r.project, r.order)
-	if refusal := r.stack.Start(r.cart.orNil()); refusal != coupon.OK {
-		return true, core.Refused(r.C, refusal, "")
-	}
-	return false, nil
-}
-
-// command is the body of the command, around the order that redeems.
-func (x *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
-	out := &shard.Replace{Order: *q, BackUntil: x.until, Sale: x.sale, SaleSlot: x.slot}
-	for i := range x.was {
-		one := shard.Rollback{Redemption: x.was[i].rec.ID, Project: x.p.Ordinal, Amount: shard.RollbackAll,
-			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
-		if err := lookBack(x.g, &one); err != nil {
-			return nil, HistoryError(c, err)
-		}
-		out.Was = append(out.Was, one)
-	}
-	return out, nil
 }

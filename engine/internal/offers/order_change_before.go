@@ -37,14 +37,14 @@ func answeredBefore(g *core.ShardGroup, id coupon.ID, key coupon.Hash, goods boo
 
 // findReplaced finds the answer for a request without a key that comes again after a change has taken its codes off the order.
 // It redeems anew only when the order was rolled back since.
-func (r *Redemption) findReplaced() error {
-	if r.receipt != nil || r.known.order == nil || !once(&r.id) || r.id.IsKeyed() || r.isPast {
+func (ld *loader) findReplaced() error {
+	if ld.receipt != nil || ld.known.order == nil || !once(&ld.id) || ld.id.IsKeyed() || ld.req.Past {
 		return nil
 	}
-	for i := range r.known.order.Redemptions {
-		on := &r.known.order.Redemptions[i]
+	for i := range ld.known.order.Redemptions {
+		on := &ld.known.order.Redemptions[i]
 		several := on.Rec.Kind == shard.KindOrder
-		if on.G != r.group || several != r.several() || !several && r.named(&on.Rec) == nil || IsChange(&on.Rec) || !r.sameRequest(&on.Rec) {
+		if on.G != ld.group || several != ld.several() || !several && ld.named(&on.Rec) == nil || IsChange(&on.Rec) || !ld.sameRequest(&on.Rec) {
 			continue
 		}
 		now, err := saleNow(on.G, on.Rec.ID)
@@ -57,7 +57,7 @@ func (r *Redemption) findReplaced() error {
 		if stands, err := allStand(on.G, on.Rec.ID, now); !stands {
 			return err
 		}
-		r.receipt = &on.Rec
+		ld.receipt = &on.Rec
 	}
 	return nil
 }

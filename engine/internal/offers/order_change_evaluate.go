@@ -18,22 +18,19 @@ import (
 //     Without its PIN that is no more than now.
 
 // leaveReplaced finds the codes that stay, and takes what the order has taken out of what was read.
-func (r *Redemption) leaveReplaced() {
-	if r.replaces == nil {
-		return
-	}
-	for i := range r.Parts {
-		p := &r.Parts[i]
+func (ld *loader) leaveReplaced() {
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
 		p.was = nil
-		for k := range r.replaces.was {
-			w := &r.replaces.was[k]
+		for k := range ld.replaces.was {
+			w := &ld.replaces.was[k]
 			back := w.rec.Applied + w.rec.Money() - w.left
-			counted := slices.ContainsFunc(r.replaces.was[:k], func(before usedCode) bool {
+			counted := slices.ContainsFunc(ld.replaces.was[:k], func(before usedCode) bool {
 				return before.rec.Ref != (coupon.ID{}) && before.rec.Ref == w.rec.Ref && before.rec.Campaign == w.rec.Campaign
 			})
-			r.leaveMeters(p, &w.rec, back, counted)
+			ld.leaveMeters(p, &w.rec, back, counted)
 			if v := &p.Look.View; v.Found && w.isOf(v.Slot, v.Ordinal) {
-				if r.leaveCode(v, &w.rec, back); w.past && w.isCard() {
+				if ld.leaveCode(v, &w.rec, back); w.past && w.isCard() {
 					v.Balance += w.left // which only a change gives back
 				}
 				p.stay(w)
@@ -43,7 +40,7 @@ func (r *Redemption) leaveReplaced() {
 }
 
 // stay notes that the order had the code. It may have been redeemed by several requests.
-func (p *part) stay(w *usedCode) {
+func (p *redeemable) stay(w *usedCode) {
 	if p.was != nil {
 		p.was.left += w.left
 		p.was.addLines(w.lines)
@@ -52,7 +49,7 @@ func (p *part) stay(w *usedCode) {
 	}
 	was := *w
 	if p.was = &was; was.discount != nil {
-		p.discount, p.read = was.discount, true
+		p.discount = was.discount
 	} else if !was.isCard() { // which it was is not known: it was not kept with an order without lines
 		was.bound = p.campaign != nil && p.campaign.Updated > was.since || p.Look.View.Updated > was.since
 	}
@@ -72,86 +69,86 @@ func (w *usedCode) addLines(lines []lineOff) {
 }
 
 // applyAgain is apply for a code that stays.
-func (r *Redemption) applyAgain(p *part) {
-	r.lendGiven(p)
-	r.beforeCode(p)
+func (ev *Evaluation) applyAgain(p *part) {
+	ev.lendGiven(p)
+	ev.beforeCode(p)
 	p.broken = brokenRule{}
-	steps := len(r.stack.Steps())
-	if p.use.Foreign = r.cart.isForeign(); p.was.isCard() {
-		r.payAgain(p)
+	steps := len(ev.stack.Steps())
+	if p.use.Foreign = ev.cart.isForeign(); p.was.isCard() {
+		ev.payAgain(p)
 	} else {
-		r.discountAgain(p)
+		ev.discountAgain(p)
 	}
-	if o := p.facts.Evaluated; len(r.stack.Steps()) == steps && (aboutOrder(o) || r.isSold && o == coupon.InvalidAmount || r.priced != coupon.OK) {
+	if o := p.facts.Evaluated; len(ev.stack.Steps()) == steps && (aboutOrder(o) || ev.req.Sold && o == coupon.InvalidAmount || ev.priced != coupon.OK) {
 		p.check = shard.Check{Outcome: o, Refuses: true} // nobody can say what the order costs
 		return
 	}
-	r.countOrder(p)
+	ev.countOrder(p)
 	p.choosePeriods()
-	r.countOnce(p)
-	r.keepOrTakeMore(p, steps)
+	ev.countOnce(p)
+	ev.keepOrTakeMore(p, steps)
 	for i := range p.use.Takes {
-		r.ask(p.use.Takes[i].MeterKey(p.Look.View.Campaign, p.facts.Customer), p.use.Takes[i].Cost(&p.use))
+		ev.ask(p.use.Takes[i].MeterKey(p.Look.View.Campaign, p.facts.Customer), p.use.Takes[i].Cost(&p.use))
 	}
 }
 
 // discountAgain takes off what the code gives the order as it is now.
-func (r *Redemption) discountAgain(p *part) {
+func (ev *Evaluation) discountAgain(p *part) {
 	if p.was.past {
-		r.discountAsInThePast(p)
+		ev.discountAsInThePast(p)
 	} else {
-		r.discountByTerms(p)
+		ev.discountByTerms(p)
 	}
-	if r.isSold {
-		if p.facts.Evaluated = r.asGiven(p); p.facts.Evaluated != coupon.OK {
+	if ev.req.Sold {
+		if p.facts.Evaluated = ev.asGiven(p); p.facts.Evaluated != coupon.OK {
 			return
 		}
 	}
-	p.fillStep(r.lastStep())
+	p.fillStep(ev.lastStep())
 }
 
-func (r *Redemption) discountByTerms(p *part) {
-	r.followExchanges(p)
-	r.spareAdded(p)
-	d, ok := r.discountOf(p)
+func (ev *Evaluation) discountByTerms(p *part) {
+	ev.followExchanges(p)
+	ev.spareAdded(p)
+	d, ok := ev.discountOf(p)
 	if ok && d.Currency != coupon.NoCurrency {
-		d, ok = d.In(r.cart.currency, r.cart.home)
+		d, ok = d.In(ev.cart.currency, ev.cart.home)
 	}
 	most := int64(coupon.AmountMax)
 	if p.was.bound {
 		most = p.was.left
 	}
-	if !ok || !r.meetsAgain(p) || r.stack.DiscountAtMost(d, most, r.offBefore(p)) != coupon.OK {
-		r.stack.Nothing(p.discount)
+	if !ok || !ev.meetsAgain(p) || ev.stack.DiscountAtMost(d, most, ev.offBefore(p)) != coupon.OK {
+		ev.stack.Nothing(p.discount)
 	}
 }
 
 func (p *part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step.Order, step.Taken() }
 
 // payAgain has a card pay what it did, or what it can where the request names it.
-func (r *Redemption) payAgain(p *part) {
-	if r.replaces.req.Redeemables.Set || r.takesNoCard() {
-		p.facts.Evaluated = r.payCredits(p)
+func (ev *Evaluation) payAgain(p *part) {
+	if ev.replaces.req.Redeemables.Set || ev.takesNoCard() {
+		p.facts.Evaluated = ev.payCredits(p)
 		return
 	}
-	r.payAtMost(p, p.was.left)
+	ev.payAtMost(p, p.was.left)
 }
 
-func (r *Redemption) payAtMost(p *part, most int64) {
-	if p.facts.Evaluated = r.stack.Gift(promo.Gift{Balance: most, Credits: most, HasCredits: true}); p.facts.Evaluated == coupon.OK {
-		p.use.Gift = r.lastStep().Taken()
+func (ev *Evaluation) payAtMost(p *part, most int64) {
+	if p.facts.Evaluated = ev.stack.Gift(promo.Gift{Balance: most, Credits: most, HasCredits: true}); p.facts.Evaluated == coupon.OK {
+		p.use.Gift = ev.lastStep().Taken()
 	}
 	p.use.GiftMax, p.use.GiftAsked = p.use.Gift, 0
 }
 
 // meetsAgain asks what the rules of the day want of the order.
-func (r *Redemption) meetsAgain(p *part) bool {
+func (ev *Evaluation) meetsAgain(p *part) bool {
 	for i := range p.rules {
-		rules := r.ruleOfThen(p, &p.rules[i], p.was.since)
+		rules := p.ruleOfThen(ev.E, &p.rules[i], p.was.since)
 		if rules == nil {
 			continue
 		}
-		q := r.ruleRequest(p, &p.rules[i])
+		q := ev.ruleRequest(p, &p.rules[i])
 		q.Now, q.OrderAlone, q.Room = p.was.since, true, nil
 		if refusal, _ := rules.Check(&q); refusal != coupon.OK {
 			return false
@@ -163,9 +160,9 @@ func (r *Redemption) meetsAgain(p *part) bool {
 // keepOrTakeMore decides whether the code stays as it was counted, or takes more and is asked what every code is asked.
 // Its use is counted where it was in both cases, but one of the past was not counted: it needs a use to take more. steps are
 // those before its own, which a card that is refused does not have.
-func (r *Redemption) keepOrTakeMore(p *part, steps int) {
+func (ev *Evaluation) keepOrTakeMore(p *part, steps int) {
 	ofOrder := !p.was.past && (p.countsOrder(false) || p.was.ofOrder)
-	hasStep := len(r.stack.Steps()) > steps
+	hasStep := len(ev.stack.Steps()) > steps
 	if took := p.use.Applied + p.use.Gift; hasStep && took <= p.was.left && !ofOrder && p.facts.Evaluated == coupon.OK {
 		p.keep()
 		return
@@ -177,7 +174,7 @@ func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 			continue
 		}
 		one := p.meters[i]
-		one.Used += r.asked[p.takes[i].MeterKey(p.Look.View.Campaign, p.facts.Customer)]
+		one.Used += ev.asked[p.takes[i].MeterKey(p.Look.View.Campaign, p.facts.Customer)]
 		takes, found = append(takes, p.takes[i]), append(found, one)
 		takes[len(takes)-1].Limit = p.limits[i].Most
 	}
@@ -198,18 +195,18 @@ func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 	}
 	p.facts.Evaluated = coupon.OK
 	if hasStep {
-		r.stack.Undo()
+		ev.stack.Undo()
 	}
 	if p.was.isCard() {
-		r.payAtMost(p, p.was.left)
+		ev.payAtMost(p, p.was.left)
 	} else {
-		if r.stack.DiscountAtMost(p.discount, p.was.left, r.offBefore(p)) != coupon.OK {
-			r.stack.Nothing(p.discount)
+		if ev.stack.DiscountAtMost(p.discount, p.was.left, ev.offBefore(p)) != coupon.OK {
+			ev.stack.Nothing(p.discount)
 		}
-		if r.isSold && !r.stack.AsGiven(min(p.was.left, p.use.Applied), nil) {
+		if ev.req.Sold && !ev.stack.AsGiven(min(p.was.left, p.use.Applied), nil) {
 			panic("M7: less than what was given does not fit the order")
 		}
-		p.fillStep(r.lastStep())
+		p.fillStep(ev.lastStep())
 	}
 	if p.keep(); ofOrder { // what the order costs now has to fit
 		p.use.Takes = takes

@@ -12,12 +12,12 @@ import (
 
 // followExchanges has the code be for another size of what it was for, at the same price, though the product has left its
 // collection since. What she buys in addition, or had at its full price already, is no exchange.
-func (r *Redemption) followExchanges(p *part) {
-	for i := 0; p.was.discount != nil && i < len(r.cart.order.Items); i++ {
-		it := &r.cart.order.Items[i]
+func (ev *Evaluation) followExchanges(p *part) {
+	for i := 0; p.was.discount != nil && i < len(ev.cart.order.Items); i++ {
+		it := &ev.cart.order.Items[i]
 		if slices.ContainsFunc(p.was.lines, func(had lineOff) bool {
-			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && isSizeOf(it, had.of) && unitsOf(had.of, r.cart.order.Items) < had.of.Quantity
-		}) && !slices.ContainsFunc(r.replaces.sold, func(s *soldOnOrder) bool { return s.stands() && unitsOf(it, s.Order.Items) > 0 }) {
+			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && isSizeOf(it, had.of) && unitsOf(had.of, ev.cart.order.Items) < had.of.Quantity
+		}) && !slices.ContainsFunc(ev.replaces.sold, func(s *soldOnOrder) bool { return s.stands() && unitsOf(it, s.Order.Items) > 0 }) {
 			p.discount = p.discount.AlsoFor(it)
 		}
 	}
@@ -35,28 +35,26 @@ func unitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
 
 // spareAdded has the code not be for a line that says itself that it is outside of its collection, only because another
 // line of that name is inside.
-func (r *Redemption) spareAdded(p *part) {
+func (ev *Evaluation) spareAdded(p *part) {
 	if p.was.discount == nil {
 		return
 	}
 	var today *promo.Discount
-	if p.there {
-		if d, ok := r.givenBy(p); ok {
-			today = p.scoped(d)
-		}
+	if p.there && p.declared != nil {
+		today = p.scoped(p.declared)
 	}
-	p.discount = p.discount.ByLine(r.cart.order.Items, today)
+	p.discount = p.discount.ByLine(ev.cart.order.Items, today)
 }
 
 // offBefore is what the code took off the lines before the change: where they are there still, or others have their place.
-func (r *Redemption) offBefore(p *part) []int64 {
-	o := r.cart.orNil()
+func (ev *Evaluation) offBefore(p *part) []int64 {
+	o := ev.cart.orNil()
 	if o == nil {
 		return nil
 	}
 	had := make([]int64, len(o.Items))
 	taken := make([]bool, len(o.Items)) // by another line of then
-	gone := r.replaces.goneOf(p.was.lines, o.Items)
+	gone := ev.replaces.goneOf(p.was.lines, o.Items)
 	for k, line := range p.was.lines {
 		i, ok := lineLike(line.of, len(o.Items), func(i int) promo.Item {
 			if taken[i] {
@@ -69,7 +67,7 @@ func (r *Redemption) offBefore(p *part) []int64 {
 		}
 	}
 	if slices.ContainsFunc(gone, func(g goneUnits) bool { return g.units > 0 }) {
-		came := r.replaces.cameOf(o.Items)
+		came := ev.replaces.cameOf(o.Items)
 		passOn(gone, came, had, func(of *promo.Item, i int) bool { return isSizeOf(&o.Items[i], of) })
 		passOn(gone, came, had, func(_ *promo.Item, i int) bool { return o.Items[i].IsGoods() })
 	}

@@ -24,9 +24,9 @@ type dues struct {
 }
 
 // due compares the evaluated order with what was paid for it.
-func (x *replacement) due(r *Redemption) dues {
-	d := dues{r.stack.Result().TotalAmount - x.paid, -x.cards, x.back, x.spent}
-	for _, p := range r.chosen {
+func (x *replacement) due(ev *Evaluation) dues {
+	d := dues{ev.stack.Result().TotalAmount - x.paid, -x.cards, x.back, x.spent}
+	for _, p := range ev.chosen {
 		d.credits += p.use.Gift
 	}
 	return d
@@ -69,30 +69,30 @@ func IsChange(rec *shard.Record) bool {
 }
 
 // expected refuses a change that costs another amount than the caller has asked the customer for.
-func (x *replacement) expected(c *core.Call, r *Redemption) error {
+func (x *replacement) expected(c *core.Call, ev *Evaluation) error {
 	want, ok := x.req.DifferenceDue.Get()
-	if got := x.due(r).difference; ok && got != want {
+	if got := x.due(ev).difference; ok && got != want {
 		return core.Field(c, wire.KeyOutdatedCopy, "difference_due", fmt.Sprintf("is now %d: nothing was changed", got))
 	}
 	return nil
 }
 
 // withChange adds to the details of the whole what only a change says.
-func (r *Redemption) withChange(details []byte) []byte {
-	if r.replaces == nil {
+func (ev *Evaluation) withChange(details []byte) []byte {
+	if ev.replaces == nil {
 		return details
 	}
-	details = shard.AppendDetail(details, shard.TagReason, []byte(r.replaces.req.Reason))
-	r.buffers.details = r.withOrderName(r.replaces.due(r).append(details))
-	return r.buffers.details
+	details = shard.AppendDetail(details, shard.TagReason, []byte(ev.replaces.req.Reason))
+	ev.buf.details = ev.withOrderName(ev.replaces.due(ev).append(details))
+	return ev.buf.details
 }
 
 // withOrderName says which order it is, where that has no number.
-func (r *Redemption) withOrderName(details []byte) []byte {
-	if r.replaces == nil || r.replaces.order.IsNumbered() {
+func (in *input) withOrderName(details []byte) []byte {
+	if in.replaces == nil || in.replaces.order.IsNumbered() {
 		return details
 	}
-	return shard.AppendDetail(details, shard.TagOrderName, r.replaces.order.Name)
+	return shard.AppendDetail(details, shard.TagOrderName, in.replaces.order.Name)
 }
 
 // answerChange renders a change from its records.

@@ -45,10 +45,10 @@ func (x *replacement) toldOfThePast(e *Offers, c *core.Call) (told *storedOrder,
 }
 
 // discountAsInThePast takes off what is left of a discount of the past.
-func (r *Redemption) discountAsInThePast(p *part) {
-	before, now := r.replaces.before.amount, r.cart.order.Amount
-	if lines := r.cart.order.Items; r.replaces.before.lines > 0 && len(lines) > 0 {
-		before, now = r.replaces.before.lines, 0
+func (ev *Evaluation) discountAsInThePast(p *part) {
+	before, now := ev.replaces.before.amount, ev.cart.order.Amount
+	if lines := ev.cart.order.Items; ev.replaces.before.lines > 0 && len(lines) > 0 {
+		before, now = ev.replaces.before.lines, 0
 		for i := range lines {
 			now += costOf(&lines[i])
 		}
@@ -57,9 +57,9 @@ func (r *Redemption) discountAsInThePast(p *part) {
 	if now < before {
 		off, _ = coupon.MulDivHalfUp(off, now, before) // a part of it fits
 	}
-	p.own = r.pastDiscount(off)
-	if p.discount, p.read = &p.own, true; off == 0 || r.stack.Discount(p.discount) != coupon.OK {
-		r.stack.Nothing(p.discount)
+	p.discount = ev.pastDiscount(off)
+	if off == 0 || ev.stack.Discount(p.discount) != coupon.OK {
+		ev.stack.Nothing(p.discount)
 	}
 }
 

@@ -30,76 +30,76 @@ type knownOrder struct {
 }
 
 // orderCurrencyNamed is the currency of the order of the request; "" for the project's.
-func (r *Redemption) orderCurrencyNamed() string {
-	return cmp.Or(r.req.Order.Currency, r.known.currency)
+func (in *input) orderCurrencyNamed() string {
+	return cmp.Or(in.req.Order.Currency, in.known.currency)
 }
 
 // orderSaid is the order that the request means, with its currency.
-func (r *Redemption) orderSaid() *wire.Order {
-	o := cmp.Or(r.paid.meant, r.known.lined, r.req.Order)
-	if o == nil || o.Currency == r.orderCurrencyNamed() {
+func (in *input) orderSaid() *wire.Order {
+	o := cmp.Or(in.paid.meant, in.known.lined, in.req.Order)
+	if o == nil || o.Currency == in.orderCurrencyNamed() {
 		return o
 	}
 	own := *o
-	own.Currency = r.orderCurrencyNamed()
+	own.Currency = in.orderCurrencyNamed()
 	return &own
 }
 
 // readKnownCurrency finds out in which currency the order of the request is known.
-func (r *Redemption) readKnownCurrency(ctx context.Context) error {
-	if r.known.held {
+func (ld *loader) readKnownCurrency(ctx context.Context) error {
+	if ld.known.held {
 		return nil
 	}
-	r.known = knownOrder{}
-	if r.replaces != nil || r.req.Order == nil {
+	ld.known = knownOrder{}
+	if ld.req.Order == nil {
 		return nil
 	}
-	name, begun, err := r.orderNamed()
-	if len(name) == 0 || err != nil || begun == nil && wire.Unnamed(r.req.Order.SourceID) {
+	name, begun, err := ld.orderNamed()
+	if len(name) == 0 || err != nil || begun == nil && wire.Unnamed(ld.req.Order.SourceID) {
 		return err
 	}
-	if !r.Reads && !r.validates {
-		if r.known.asked, err = r.E.sparesOrders(ctx); err != nil {
-			return OrNil(r.C, err)
+	if !ld.readOnly && !ld.quote {
+		if ld.known.asked, err = ld.E.sparesOrders(ctx); err != nil {
+			return OrNil(ld.C, err)
 		}
 	}
-	o, err := r.E.orderWritten(ctx, r.C, r.project, name, begun)
+	o, err := ld.E.orderWritten(ctx, ld.C, ld.project, name, begun)
 	if o == nil || err != nil {
-		return OrNil(r.C, err)
+		return OrNil(ld.C, err)
 	}
-	if !r.sees(o) {
-		return r.keepUnseen(o)
+	if !ld.sees(o) {
+		return ld.keepUnseen(o)
 	}
-	r.known.order = o
-	if r.known.currency, err = o.currency(r.project.Currency); err != nil {
-		return HistoryError(r.C, err)
+	ld.known.order = o
+	if ld.known.currency, err = o.currency(ld.project.Currency); err != nil {
+		return HistoryError(ld.C, err)
 	}
-	if r.known.lined, err = r.withLinesOf(o); err != nil {
-		return HistoryError(r.C, err)
+	if ld.known.lined, err = ld.withLinesOf(o); err != nil {
+		return HistoryError(ld.C, err)
 	}
-	if r.req.Order.Currency == "" || r.listed() != nil {
+	if ld.req.Order.Currency == "" || ld.listed() != nil {
 		return nil
 	}
 	kept, err := o.isRedeemed()
 	if err != nil {
-		return HistoryError(r.C, err)
+		return HistoryError(ld.C, err)
 	}
 	if kept {
-		r.known.kept, _ = coupon.ParseCurrency(r.known.currency) // a record has only known ones
+		ld.known.kept, _ = coupon.ParseCurrency(ld.known.currency) // a record has only known ones
 	}
 	return nil
 }
 
 // keepUnseen is for who may not see the order: it is in the currency that the request says, and is not redeemed on in a second one.
-func (r *Redemption) keepUnseen(o *ShopOrder) error {
-	if r.validates {
+func (ld *loader) keepUnseen(o *ShopOrder) error {
+	if ld.quote {
 		return nil
 	}
-	currency, err := o.currency(r.project.Currency)
+	currency, err := o.currency(ld.project.Currency)
 	if err != nil {
-		return HistoryError(r.C, err)
+		return HistoryError(ld.C, err)
 	}
-	r.known.kept, _ = coupon.ParseCurrency(currency) // none where no record has an amount
+	ld.known.kept, _ = coupon.ParseCurrency(currency) // none where no record has an amount
 	return nil
 }
 

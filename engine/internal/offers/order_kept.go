@@ -8,9 +8,9 @@ import (
 // IsGoods reports whether a line is neither shipping, a fee nor a gift card that the order sells.
 func (e *Offers) IsGoods(project uint32, item *wire.OrderItem) bool {
 	v := e.core.Catalog.View()
-	line := knownLine{&Redemption{E: e, View: v, project: v.Project(project)}, e.goodsOfLine(v, project, item), item}
+	line := knownLine{e.catalogEvaluation(v, v.Project(project)), e.goodsOfLine(v, project, item), item}
 	it := toItem(item)
-	it.Role = line.role(roleOf(line.r.project, &it))
+	it.Role = line.role(roleOf(line.ev.project, &it))
 	return it.IsGoods()
 }
 

@@ -64,26 +64,26 @@ func (e *Offers) costOfCards(p *catalog.Project, lines []wire.OrderItem) (cost i
 }
 
 // withLinesOf is the order of a request with what the shop has written down of its lines. nil where it stands as it is.
-func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
-	own := *r.req.Order
-	if o.Sale == nil || r.listed() != nil || len(own.Items) > 0 && !r.E.hasProducts(r.View, r.project.Ordinal) {
+func (ld *loader) withLinesOf(o *ShopOrder) (*wire.Order, error) {
+	own := *ld.req.Order
+	if o.Sale == nil || ld.listed() != nil || len(own.Items) > 0 && !ld.E.hasProducts(ld.View, ld.project.Ordinal) {
 		return nil, nil
 	}
 	lines, amount, err := o.written()
 	if err != nil {
 		return nil, err
 	}
-	goods := amount - r.E.costOfCards(r.project, lines)
-	if r.known.sellsCards = goods < amount; len(own.Items) > 0 {
+	goods := amount - ld.E.costOfCards(ld.project, lines)
+	if ld.known.sellsCards = goods < amount; len(own.Items) > 0 {
 		if !lacksPrice(own.Items) {
 			return nil, nil
 		}
-		own.Items = r.E.atPricesOf(r.project, own.Items, lines, o.Sale.Uses > 0)
+		own.Items = ld.E.atPricesOf(ld.project, own.Items, lines, o.Sale.Uses > 0)
 		return &own, nil
 	}
-	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(r.project) >= wire.EvaluationOfGoods
+	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(ld.project) >= wire.EvaluationOfGoods
 	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(amount))
-	if withCards := r.known.sellsCards && own.Amount.Value > goods; !byNumber && !withCards {
+	if withCards := ld.known.sellsCards && own.Amount.Value > goods; !byNumber && !withCards {
 		return nil, nil
 	}
 	return &own, nil

@@ -20,40 +20,37 @@ import (
 
 // leaveOwn takes out of what was read what the order of a validation has taken itself, and reports whether there was any.
 // It looks only where that may matter: a code is refused, a card pays, or something is to be reserved.
-func (r *Redemption) leaveOwn(ctx context.Context) (own bool, err error) {
-	for i := range r.Parts {
-		r.Parts[i].had = ownUse{}
-	}
-	o := r.req.Order
-	if !r.validates || r.group == nil || o == nil || wire.Unnamed(o.SourceID) || IsStranger(r.C) {
+func (co *checkout) leaveOwn(ctx context.Context) (own bool, err error) {
+	o := co.req.Order
+	if co.group == nil || o == nil || wire.Unnamed(o.SourceID) || IsStranger(co.C) {
 		return false, nil
 	}
-	if r.Reads && !slices.ContainsFunc(r.sorted, func(p *part) bool { return p.check.Refuses || p.paysOnOrder() != 0 }) {
+	if co.readOnly && !slices.ContainsFunc(co.ev.sorted, func(p *part) bool { return p.check.Refuses || p.paysOnOrder() != 0 }) {
 		return false, nil
 	}
-	redeemed, err := r.E.redeemedOnNumber(ctx, r.C, r.project, []byte(o.SourceID))
+	redeemed, err := co.E.redeemedOnNumber(ctx, co.C, co.project, []byte(o.SourceID))
 	switch {
 	case errors.Is(err, errViewsBehind): // it is in its own way until the lists are there
 		return false, nil
-	case redeemed == nil || err != nil || !r.sees(redeemed):
-		return false, OrNil(r.C, err)
+	case redeemed == nil || err != nil || !co.sees(redeemed):
+		return false, OrNil(co.C, err)
 	}
 	err = redeemed.EachCode(func(red *shard.Record, back int64, stands bool) error {
-		for i := range r.Parts {
-			if v := &r.Parts[i].Look.View; stands && v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
-				r.leaveUse(&r.Parts[i], red, back)
+		for i := range co.Codes {
+			if v := &co.Codes[i].Look.View; stands && v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
+				co.leaveUse(&co.Codes[i], red, back)
 				own = true
 			}
 		}
 		return nil
 	})
-	return own, OrNil(r.C, err)
+	return own, OrNil(co.C, err)
 }
 
 // leaveUse takes one redemption out of what was read of its code. back is what of it was given back.
-func (r *Redemption) leaveUse(p *part, red *shard.Record, back int64) {
-	r.leaveCode(&p.Look.View, red, back)
-	r.leaveMeters(p, red, back, false)
+func (ld *loader) leaveUse(p *redeemable, red *shard.Record, back int64) {
+	ld.leaveCode(&p.Look.View, red, back)
+	ld.leaveMeters(p, red, back, false)
 	p.had = ownUse{true, p.had.credits + max(red.Gift-back, 0)}
 }
 
@@ -76,18 +73,18 @@ func (p *part) proposed() shard.Part {
 }
 
 // proposedAt is the code at a place in the command.
-func (r *Redemption) proposedAt(place uint8) *part {
-	return slices.DeleteFunc(slices.Clone(r.chosen), func(p *part) bool { return !p.takesMore() })[place]
+func (ev *Evaluation) proposedAt(place uint8) *part {
+	return slices.DeleteFunc(slices.Clone(ev.chosen), func(p *part) bool { return !p.takesMore() })[place]
 }
 
 // sees reports whether the caller may know what was written of an order.
-func (r *Redemption) sees(o *ShopOrder) bool {
-	page := core.AsShopper(r.C)
+func (in *input) sees(o *ShopOrder) bool {
+	page := core.AsShopper(in.C)
 	if page == nil {
 		return true
 	}
 	whose := o.customer()
-	return page.Customer != (coupon.ID{}) && whose != (coupon.ID{}) && r.E.IsOnePerson(page.Customer, whose)
+	return page.Customer != (coupon.ID{}) && whose != (coupon.ID{}) && in.E.IsOnePerson(page.Customer, whose)
 }
 
 // customer is whose an order is: whom the shop has named, else who redeemed on it first.
@@ -104,8 +101,8 @@ func (o *ShopOrder) customer() coupon.ID {
 }
 
 // leaveCode takes it out of the code's own counters.
-func (r *Redemption) leaveCode(v *shard.CodeView, red *shard.Record, back int64) {
-	if red.Customer != (coupon.ID{}) && red.Customer == r.customer.Who() {
+func (ld *loader) leaveCode(v *shard.CodeView, red *shard.Record, back int64) {
+	if red.Customer != (coupon.ID{}) && red.Customer == ld.customer.Who() {
 		v.CustomerUses--
 	}
 	if red.IsPast() {
@@ -118,7 +115,7 @@ func (r *Redemption) leaveCode(v *shard.CodeView, red *shard.Record, back int64)
 
 // leaveMeters takes it out of the limits of a code, which may be another one. An order is counted once there, whatever
 // number of codes it has: counted says that another code's redemption has left it out already.
-func (r *Redemption) leaveMeters(p *part, red *shard.Record, back int64, counted bool) {
+func (ld *loader) leaveMeters(p *redeemable, red *shard.Record, back int64, counted bool) {
 	shard.EachTake(red, back, func(meter coupon.Hash, m shard.Measure, n int64) {
 		for i := range p.takes {
 			if p.takes[i].MeterKey(p.Look.View.Campaign, p.facts.Customer) == meter && !(counted && m == shard.MeasureOrder) {
@@ -126,4 +123,20 @@ func (r *Redemption) leaveMeters(p *part, red *shard.Record, back int64, counted
 			}
 		}
 	})
+}
+
+// quoteInput evaluates the input as if the order had not yet redeemed the request's codes.
+func (co *checkout) quoteInput(ctx context.Context) (Action, error) {
+	if err := co.evaluateInput(ctx); err != nil {
+		return 0, err
+	}
+	own, err := co.leaveOwn(ctx)
+	if own && err == nil {
+		co.setEvaluation(evaluate(&co.input))
+		err = co.checkHistory()
+	}
+	if err != nil {
+		return 0, err
+	}
+	return co.conclude(ctx)
 }

@@ -54,50 +54,50 @@ type paidBefore struct {
 
 // paidByCard is what a card has paid for the order and not got back.
 type paidByCard struct {
-	part  *part
+	part  *redeemable
 	sum   int64
 	first shard.Record
 }
 
 // readPaid reads what was redeemed on the order, where that changes what the request takes.
-func (r *Redemption) readPaid(ctx context.Context) error {
-	r.paid = paidBefore{}
-	if r.replaces != nil || r.isPast || r.req.Order == nil || wire.Unnamed(r.req.Order.SourceID) {
+func (ld *loader) readPaid(ctx context.Context) error {
+	ld.paid = paidBefore{}
+	if ld.req.Order == nil || wire.Unnamed(ld.req.Order.SourceID) {
 		return nil
 	}
-	follows := r.followsOthers()
-	if !follows && (r.validates || !r.namesCard() || r.paysPerRequest()) {
+	follows := ld.followsOthers()
+	if !follows && (ld.quote || !ld.namesCard() || ld.paysPerRequest()) {
 		return nil
 	}
-	if known, err := r.E.sparesOrders(ctx); !known {
-		return OrNil(r.C, err)
+	if known, err := ld.E.sparesOrders(ctx); !known {
+		return OrNil(ld.C, err)
 	}
-	r.paid.asked = !r.validates
-	o, err := r.redeemedBefore(ctx)
-	r.paid.order, r.paid.orderRead = o, true
+	ld.paid.asked = !ld.quote
+	o, err := ld.redeemedBefore(ctx)
+	ld.paid.order, ld.paid.orderRead = o, true
 	if o == nil || err != nil {
 		return err
 	}
-	if !r.sees(o) { // all the same a card pays once
-		return OrNil(r.C, o.EachCode(func(red *shard.Record, back int64, stands bool) error {
-			return r.notePaid(red, back, stands && r.named(red) != nil)
+	if !ld.sees(o) { // all the same a card pays once
+		return OrNil(ld.C, o.EachCode(func(red *shard.Record, back int64, stands bool) error {
+			return ld.notePaid(red, back, stands && ld.named(red) != nil)
 		}))
 	}
-	err = o.EachCode(r.notePaid)
+	err = o.EachCode(ld.notePaid)
 	if err == nil && follows {
-		err = r.readSteps(o)
+		err = ld.readSteps(o)
 	}
 	if err != nil {
-		return OrNil(r.C, err)
+		return OrNil(ld.C, err)
 	}
 	bought, err := o.bought()
 	if err == nil {
-		err = r.paid.leaveReturned(o)
+		err = ld.paid.leaveReturned(o)
 	}
 	if err == nil {
-		r.followBought(o, &bought)
+		ld.followBought(o, &bought)
 	}
-	return OrNil(r.C, err)
+	return OrNil(ld.C, err)
 }
 
 // leaveReturned takes the goods that came back out of what the order costs.
@@ -107,9 +107,9 @@ func (p *paidBefore) leaveReturned(o *ShopOrder) error {
 	return err
 }
 
-func (r *Redemption) namesCard() bool {
-	for i := range r.Parts {
-		if v := &r.Parts[i].Look.View; v.Found && v.IsGift && !v.InPoints() {
+func (in *input) namesCard() bool {
+	for i := range in.Codes {
+		if v := &in.Codes[i].Look.View; v.Found && v.IsGift && !v.InPoints() {
 			return true
 		}
 	}
@@ -132,24 +132,24 @@ func (e *Offers) sparesOrders(ctx context.Context) (bool, error) {
 }
 
 // redeemedBefore finds the redemptions on the order; nil where there can be none.
-func (r *Redemption) redeemedBefore(ctx context.Context) (*ShopOrder, error) {
-	o, err := r.E.redeemedOnNumber(ctx, r.C, r.project, r.orderNumber())
+func (ld *loader) redeemedBefore(ctx context.Context) (*ShopOrder, error) {
+	o, err := ld.E.redeemedOnNumber(ctx, ld.C, ld.project, ld.orderNumber())
 	if errors.Is(err, errViewsBehind) {
-		if r.validates {
+		if ld.quote {
 			return nil, nil
 		}
-		if err := r.checkUnindexedStack(); err != nil {
+		if err := ld.checkUnindexedStack(); err != nil {
 			return nil, err
 		}
-		return nil, r.paidUnseen()
+		return nil, ld.paidUnseen()
 	}
-	return o, OrNil(r.C, err)
+	return o, OrNil(ld.C, err)
 }
 
 // orderNumber is the shop's, in memory of the redemption.
-func (r *Redemption) orderNumber() []byte {
-	r.buffers.number = append(r.buffers.number[:0], r.req.Order.SourceID...)
-	return r.buffers.number
+func (ld *loader) orderNumber() []byte {
+	ld.buf.number = append(ld.buf.number[:0], ld.req.Order.SourceID...)
+	return ld.buf.number
 }
 
 // errViewsBehind: the views do not know all redemptions on an order yet, and did not within paidWaitMax.
@@ -196,100 +196,100 @@ func (e *Offers) awaitPaid(ctx context.Context, shard int, seq uint64) error {
 }
 
 // paidUnseen lets a card pay that has paid nothing for the order, though the views are not there.
-func (r *Redemption) paidUnseen() error {
-	number := []byte(r.req.Order.SourceID)
-	for i := range r.Parts {
-		v := &r.Parts[i].Look.View
-		if !v.Found || !v.IsGift || v.InPoints() && !r.spendsOnce() {
+func (ld *loader) paidUnseen() error {
+	number := []byte(ld.req.Order.SourceID)
+	for i := range ld.Codes {
+		v := &ld.Codes[i].Look.View
+		if !v.Found || !v.IsGift || v.InPoints() && !ld.spendsOnce() {
 			continue
 		}
 		var l shard.Look
-		r.group.State.Look(&shard.Query{Project: v.Project, ByPlace: true, Slot: v.Slot, Ordinal: v.Ordinal, Order: number}, &l)
+		ld.group.State.Look(&shard.Query{Project: v.Project, ByPlace: true, Slot: v.Slot, Ordinal: v.Ordinal, Order: number}, &l)
 		found, err := l.HasReceipt, error(nil)
 		if !found {
-			found, err = redeemedFor(r.group, v, r.E.core.OrderKey(v.Project, r.req.Order.SourceID), number, false, &l.Receipt)
+			found, err = redeemedFor(ld.group, v, ld.E.core.OrderKey(v.Project, ld.req.Order.SourceID), number, false, &l.Receipt)
 		}
 		if err != nil {
-			return HistoryError(r.C, err)
+			return HistoryError(ld.C, err)
 		}
 		if found {
-			return core.Fail(r.C, wire.KeyUnavailable, "The card has already paid for this order, and the index needed to find the amount is being built")
+			return core.Fail(ld.C, wire.KeyUnavailable, "The card has already paid for this order, and the index needed to find the amount is being built")
 		}
 	}
 	return nil
 }
 
 // notePaid adds one redemption on the order. back is what of it was given back.
-func (r *Redemption) notePaid(red *shard.Record, back int64, stands bool) error {
-	own := r.named(red)
-	if !stands || r.validates && own != nil { // a validation asks for it anew
+func (ld *loader) notePaid(red *shard.Record, back int64, stands bool) error {
+	own := ld.named(red)
+	if !stands || ld.quote && own != nil { // a validation asks for it anew
 		return nil
 	}
-	amount, err := r.orderWithAdded(red)
+	amount, err := ld.orderWithAdded(red)
 	if err != nil {
 		return err
 	}
-	r.paid.amount = max(r.paid.amount, amount)
-	if r.isInOrderCurrency(red) {
-		r.paid.taken += max(red.Applied+red.Money()-back, 0)
+	ld.paid.amount = max(ld.paid.amount, amount)
+	if ld.isInOrderCurrency(red) {
+		ld.paid.taken += max(red.Applied+red.Money()-back, 0)
 	}
 	switch {
 	case red.IsDiscount():
-		if own == nil && r.isInOrderCurrency(red) {
-			r.paid.discount += max(red.Applied-back, 0)
+		if own == nil && ld.isInOrderCurrency(red) {
+			ld.paid.discount += max(red.Applied-back, 0)
 		}
-	case own == nil && red.Currency == r.orderCurrency():
-		r.paid.others += max(red.Money()-back, 0)
+	case own == nil && red.Currency == ld.orderCurrency():
+		ld.paid.others += max(red.Money()-back, 0)
 	case own != nil && red.Money() > back:
-		for i := range r.paid.cards {
-			if c := &r.paid.cards[i]; c.part == own {
+		for i := range ld.paid.cards {
+			if c := &ld.paid.cards[i]; c.part == own {
 				c.sum += red.Money() - back
 				return nil
 			}
 		}
-		r.paid.cards = append(r.paid.cards, paidByCard{part: own, sum: red.Money() - back, first: *red})
+		ld.paid.cards = append(ld.paid.cards, paidByCard{part: own, sum: red.Money() - back, first: *red})
 	}
 	return nil
 }
 
 // orderWithAdded is what the order of a redemption cost with the free units that codes of its request have added so far: they
 // are among what these codes took off. The record of a code alone says so, that of one among several does not.
-func (r *Redemption) orderWithAdded(red *shard.Record) (int64, error) {
+func (ld *loader) orderWithAdded(red *shard.Record) (int64, error) {
 	if red.Flags&shard.RecordChild == 0 {
 		return red.Order, nil
 	}
-	s, err := SaleOf(r.E.core.ShardOf(red.ID.Slot), red.ID, red.Project)
+	s, err := SaleOf(ld.E.core.ShardOf(red.ID.Slot), red.ID, red.Project)
 	if err != nil || s == nil {
 		return red.Order, err
 	}
-	if r.paid.addedBy != red.Ref {
-		r.paid.addedBy, r.paid.added = red.Ref, 0
+	if ld.paid.addedBy != red.Ref {
+		ld.paid.addedBy, ld.paid.added = red.Ref, 0
 	}
-	r.paid.added += s.costOfAdded(s.indexOf(red.ID), nil, false)
-	return red.Order + r.paid.added, nil
+	ld.paid.added += s.costOfAdded(s.indexOf(red.ID), nil, false)
+	return red.Order + ld.paid.added, nil
 }
 
 // named is the code of the request that a redemption is of; nil for none.
-func (r *Redemption) named(red *shard.Record) *part {
-	for i := range r.Parts {
-		if v := &r.Parts[i].Look.View; v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
-			return &r.Parts[i]
+func (in *input) named(red *shard.Record) *redeemable {
+	for i := range in.Codes {
+		if v := &in.Codes[i].Look.View; v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
+			return &in.Codes[i]
 		}
 	}
 	return nil
 }
 
 // orderCurrency is that of the cards, which is the order's or refuses them. Without a card the order says it.
-func (r *Redemption) orderCurrency() uint16 {
-	for i := range r.Parts {
-		if v := &r.Parts[i].Look.View; v.IsGift && !v.InPoints() {
+func (in *input) orderCurrency() uint16 {
+	for i := range in.Codes {
+		if v := &in.Codes[i].Look.View; v.IsGift && !v.InPoints() {
 			return v.Currency
 		}
 	}
-	if own, err := coupon.ParseCurrency(r.orderCurrencyNamed()); err == nil {
+	if own, err := coupon.ParseCurrency(in.orderCurrencyNamed()); err == nil {
 		return own.Numeric()
 	}
-	return r.cart.projectCurrency(r.project).Numeric()
+	return homeCurrency(in.project).Numeric()
 }
 
 // isNews reports that the answer rests on what was read of earlier requests.
@@ -297,16 +297,16 @@ func (p *paidBefore) isNews() bool { return p.discount+p.others > 0 || len(p.car
 
 // withTaken adds to the details of an order what earlier requests have taken off the amount that this one
 // says: a shop may say what they left.
-func (r *Redemption) withTaken(details []byte) []byte {
-	taken := r.takenBefore()
+func (ev *Evaluation) withTaken(details []byte) []byte {
+	taken := ev.takenBefore()
 	if taken == 0 {
 		return details
 	}
 	return shard.AppendDetail(details, shard.TagTakenBefore, binary.AppendUvarint(nil, uint64(taken)))
 }
 
-func (r *Redemption) takenBefore() int64 {
-	return max(r.paid.taken-max(r.paid.amount-r.stack.Result().Amount, 0), 0)
+func (ev *Evaluation) takenBefore() int64 {
+	return max(ev.paid.taken-max(ev.paid.amount-ev.stack.Result().Amount, 0), 0)
 }
 
 // takenBefore is what earlier requests had taken off the order of a record.
@@ -328,32 +328,33 @@ func takeOff(out *wire.OrderCalculated, taken int64) {
 }
 
 // leftToPay is the most that a card may pay of what the codes before it have left.
-func (r *Redemption) leftToPay() int64 {
-	if !r.paid.isNews() || r.listed() != nil { // what a card has paid is no question any more
+func (ev *Evaluation) leftToPay() int64 {
+	if !ev.paid.isNews() || ev.listed() != nil { // what a card has paid is no question any more
 		return coupon.AmountMax
 	}
-	now := r.stack.Result()
-	own := now.Amount - now.TotalAmount - r.takenByOthers()
-	return max(max(now.Amount, r.paid.amount)-r.paid.discount-r.paid.others-own, 0)
+	now := ev.stack.Result()
+	own := now.Amount - now.TotalAmount - ev.takenByOthers()
+	return max(max(now.Amount, ev.paid.amount)-ev.paid.discount-ev.paid.others-own, 0)
 }
 
 // repeats finds the payment that the request would make twice; nil where it pays for the first time, or
 // what is left.
-func (r *Redemption) repeats() *shard.Record {
-	if len(r.paid.cards) == 0 || r.paysPerRequest() {
+func (ev *Evaluation) repeats() *shard.Record {
+	if len(ev.paid.cards) == 0 || ev.paysPerRequest() {
 		return nil
 	}
-	if r.listed() != nil {
+	if ev.listed() != nil {
 		return nil // whoever wrote the list tells payments apart
 	}
-	for i := range r.paid.cards {
-		c := &r.paid.cards[i]
-		p, wants, left := c.part, c.part.use.Gift, c.part.left
+	for i := range ev.paid.cards {
+		c := &ev.paid.cards[i]
+		p := &ev.Parts[c.part.index]
+		wants, left := p.use.Gift, p.left
 		if p.check.Refuses && p.check.Outcome != coupon.NoEffect || p.skip != "" {
-			wants, left = p.asked.Gift.Credits.Or(r.costs(&c.first)), r.leftToPay()
+			wants, left = p.asked.Gift.Credits.Or(ev.costs(&c.first)), ev.leftToPay()
 		}
 		empty := wants == 0 || p.Look.View.Balance == p.Look.View.ReservedBalance
-		if empty && r.costs(&c.first) == c.first.Order || !empty && c.sum+wants > left {
+		if empty && ev.costs(&c.first) == c.first.Order || !empty && c.sum+wants > left {
 			return &c.first
 		}
 	}
@@ -361,9 +362,9 @@ func (r *Redemption) repeats() *shard.Record {
 }
 
 // costs is the amount of the order of the request, as a record of it would have it.
-func (r *Redemption) costs(as *shard.Record) int64 {
+func (ev *Evaluation) costs(as *shard.Record) int64 {
 	if as.Flags&shard.RecordChild != 0 {
-		return r.stack.Result().InitialAmount
+		return ev.stack.Result().InitialAmount
 	}
-	return r.stack.Result().Amount
+	return ev.stack.Result().Amount
 }

@@ -21,12 +21,12 @@ type stepBefore struct {
 }
 
 // followsOthers reports whether what was redeemed on the order before changes what the codes of the request do.
-func (r *Redemption) followsOthers() bool {
-	if r.group == nil || r.AnyOrder || IsStranger(r.C) {
+func (ld *loader) followsOthers() bool {
+	if ld.group == nil || ld.assume.AnyOrder || IsStranger(ld.C) {
 		return false
 	}
-	for i := range r.Parts {
-		if r.isOfGoods(&r.Parts[i]) {
+	for i := range ld.Codes {
+		if ld.Codes[i].isOfGoods(ld.project) {
 			return true
 		}
 	}
@@ -35,7 +35,7 @@ func (r *Redemption) followsOthers() bool {
 
 // readSteps reads what the codes of earlier requests did. Cards that pay last are no step: no code takes off what they
 // have paid.
-func (r *Redemption) readSteps(o *ShopOrder) error {
+func (ld *loader) readSteps(o *ShopOrder) error {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 		s, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
@@ -55,8 +55,8 @@ func (r *Redemption) readSteps(o *ShopOrder) error {
 			if stands = stands || !over; !over && red.PaysWithPoints() {
 				left = red.Applied // the money, not the points
 			}
-			if !r.isInOrderCurrency(red) || !red.IsDiscount() && r.rules.GiftCards == wire.CardsLast ||
-				(r.validates || r.namesCard()) && r.named(red) != nil { // asked for anew, or once more
+			if !ld.isInOrderCurrency(red) || !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast ||
+				(ld.quote || ld.namesCard()) && ld.named(red) != nil { // asked for anew, or once more
 				continue
 			}
 			one := stepBefore{Step: s.Steps[k], off: left}
@@ -67,11 +67,11 @@ func (r *Redemption) readSteps(o *ShopOrder) error {
 				one.off -= u.Cost
 			}
 			if one.off > 0 || one.items != nil && left > 0 {
-				r.paid.steps = append(r.paid.steps, one)
+				ld.paid.steps = append(ld.paid.steps, one)
 			}
 		}
 		if stands { // else the order costs something else by now
-			r.paid.initial = max(r.paid.initial, s.Order.Amount)
+			ld.paid.initial = max(ld.paid.initial, s.Order.Amount)
 		}
 	}
 	return nil
@@ -79,66 +79,66 @@ func (r *Redemption) readSteps(o *ShopOrder) error {
 
 // repeatSteps does to the order what the codes of earlier requests did. A shop may say what they have left: of that they
 // take nothing off.
-func (r *Redemption) repeatSteps() {
-	r.cart.order.AlreadyPaid, r.stepsBefore = 0, 0
-	if r.priced != coupon.OK || !r.cart.has {
+func (ev *Evaluation) repeatSteps() {
+	ev.cart.order.AlreadyPaid, ev.stepsBefore = 0, 0
+	if ev.priced != coupon.OK || !ev.cart.has {
 		return
 	}
-	said := max(r.paid.initial-r.stack.Result().InitialAmount, 0)
-	for i := range r.paid.steps {
-		one := &r.paid.steps[i]
+	said := max(ev.paid.initial-ev.stack.Result().InitialAmount, 0)
+	for i := range ev.paid.steps {
+		one := &ev.paid.steps[i]
 		less := min(said, one.off)
 		said -= less
 		switch off := one.off - less; {
-		case less == 0 && addsNothing(&one.Step) && r.sameLines(one.items):
-			r.stack.Repeat(&one.Step, true)
+		case less == 0 && addsNothing(&one.Step) && ev.sameLines(one.items):
+			ev.stack.Repeat(&one.Step, true)
 		case off <= 0:
-		case one.Discount == nil || r.stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: true}) != coupon.OK:
-			r.stack.Repeat(&promo.Step{Order: off}, false)
+		case one.Discount == nil || ev.stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: true}) != coupon.OK:
+			ev.stack.Repeat(&promo.Step{Order: off}, false)
 		}
 	}
-	r.stepsBefore = len(r.stack.Steps())
-	if r.rules.GiftCards == wire.CardsLast {
-		r.cart.order.AlreadyPaid = max(r.paid.others-said, 0)
+	ev.stepsBefore = len(ev.stack.Steps())
+	if ev.rules.GiftCards == wire.CardsLast {
+		ev.cart.order.AlreadyPaid = max(ev.paid.others-said, 0)
 	}
 }
 
 // countGivenBefore adds the units that codes of earlier requests make free.
-func (r *Redemption) countGivenBefore(lines int) {
-	for i := range r.paid.steps {
-		one := &r.paid.steps[i]
-		if len(one.Units) == 0 || !addsNothing(&one.Step) || !r.sameLines(one.items) {
+func (ev *Evaluation) countGivenBefore(lines int) {
+	for i := range ev.paid.steps {
+		one := &ev.paid.steps[i]
+		if len(one.Units) == 0 || !addsNothing(&one.Step) || !ev.sameLines(one.items) {
 			continue
 		}
-		r.given = append(r.given, make([]int64, lines-len(r.given))...)
+		ev.given = append(ev.given, make([]int64, lines-len(ev.given))...)
 		for _, u := range one.Units {
-			r.given[u.Line] += u.Free
+			ev.given[u.Line] += u.Free
 		}
 	}
-	r.carryFreeUnits(lines)
+	ev.carryFreeUnits(lines)
 }
 
 // carryFreeUnits matches, by product, the free units of the steps that repeatSteps cannot repeat
 // line by line. Otherwise reordering or extending the cart would make them count as purchased.
-func (r *Redemption) carryFreeUnits(lines int) {
+func (ev *Evaluation) carryFreeUnits(lines int) {
 	var run []promo.Step // consecutive steps on the same lines
-	for i := range r.paid.steps {
-		one := &r.paid.steps[i]
-		if i > 0 && !areSameLines(one.items, r.paid.steps[i-1].items) {
+	for i := range ev.paid.steps {
+		one := &ev.paid.steps[i]
+		if i > 0 && !areSameLines(one.items, ev.paid.steps[i-1].items) {
 			run = nil
 		}
 		run = append(run, one.Step)
-		if addsNothing(&one.Step) && r.sameLines(one.items) {
+		if addsNothing(&one.Step) && ev.sameLines(one.items) {
 			continue
 		}
-		then := promo.Order{Items: one.items, Coin: r.cart.order.Coin}
-		r.given = append(r.given, make([]int64, lines-len(r.given))...)
+		then := promo.Order{Items: one.items, Coin: ev.cart.order.Coin}
+		ev.given = append(ev.given, make([]int64, lines-len(ev.given))...)
 		for line := range then.Items {
 			free := then.UnitsMadeFree(run, line) - then.UnitsMadeFree(run[:len(run)-1], line)
 			for k := 0; k < lines && free > 0; k++ {
-				if it := &r.cart.order.Items[k]; it.IsSame(&then.Items[line]) {
-					n := min(free, max(it.Quantity-r.given[k], 0))
-					r.given[k] += n
+				if it := &ev.cart.order.Items[k]; it.IsSame(&then.Items[line]) {
+					n := min(free, max(it.Quantity-ev.given[k], 0))
+					ev.given[k] += n
 					free -= n
 				}
 			}
@@ -147,8 +147,8 @@ func (r *Redemption) carryFreeUnits(lines int) {
 }
 
 // sameLines reports whether the order of an earlier request had the lines of this one.
-func (r *Redemption) sameLines(before []promo.Item) bool {
-	return before != nil && areSameLines(before, r.cart.order.Items)
+func (ev *Evaluation) sameLines(before []promo.Item) bool {
+	return before != nil && areSameLines(before, ev.cart.order.Items)
 }
 
 // areSameLines compares the lines of two requests for an order: one may say what a line costs, and the other one its price.
@@ -159,24 +159,24 @@ func areSameLines(a, b []promo.Item) bool {
 }
 
 // ownSteps are what the codes of this request do.
-func (r *Redemption) ownSteps() []promo.Step { return r.stack.Steps()[r.stepsBefore:] }
+func (ev *Evaluation) ownSteps() []promo.Step { return ev.stack.Steps()[ev.stepsBefore:] }
 
 // takenByOthers is what the codes of earlier requests take.
-func (r *Redemption) takenByOthers() (sum int64) {
-	for _, s := range r.stack.Steps()[:r.stepsBefore] {
+func (ev *Evaluation) takenByOthers() (sum int64) {
+	for _, s := range ev.stack.Steps()[:ev.stepsBefore] {
 		sum += s.Taken()
 	}
 	return sum
 }
 
 // ownResult is the order with what this request alone does to it: what its record has.
-func (r *Redemption) ownResult() (*promo.Result, error) {
-	if r.stepsBefore == 0 {
-		return r.stack.Result(), nil
+func (ev *Evaluation) ownResult() (*promo.Result, error) {
+	if ev.stepsBefore == 0 {
+		return ev.stack.Result(), nil
 	}
 	own := new(promo.Result)
-	if refusal := promo.Replay(r.cart.orNil(), r.ownSteps(), own); refusal != coupon.OK {
-		return nil, core.Refused(r.C, refusal, "")
+	if refusal := promo.Replay(ev.cart.orNil(), ev.ownSteps(), own); refusal != coupon.OK {
+		return nil, core.Refused(ev.C, refusal, "")
 	}
 	return own, nil
 }

@@ -24,36 +24,36 @@ type earlier struct {
 
 // Past returns what the customer ordered before. False: it has not been read yet. Then the request
 // is looked at once more, whatever this look finds.
-func (r *Redemption) Past() (promo.Past, bool) {
-	r.earlier.asked = true
-	return r.earlier.Past, r.earlier.known
+func (in *input) Past() (promo.Past, bool) {
+	in.earlier.asked = true
+	return in.earlier.Past, in.earlier.known
 }
 
 // readPast reads it, where a rule has asked.
-func (r *Redemption) readPast(ctx context.Context) error {
-	if !r.earlier.asked {
+func (ld *loader) readPast(ctx context.Context) error {
+	if !ld.earlier.asked {
 		return nil
 	}
-	r.earlier = earlier{asked: true, known: true}
-	past := &r.earlier.Past
-	who := r.knownCustomer()
-	if past.Nobody = r.customer.Who() == (coupon.ID{}); past.Nobody || r.group == nil || len(who) == 0 {
+	ld.earlier = earlier{asked: true, known: true}
+	past := &ld.earlier.Past
+	who := ld.knownCustomer()
+	if past.Nobody = ld.customer.Who() == (coupon.ID{}); past.Nobody || ld.group == nil || len(who) == 0 {
 		return nil
 	}
-	if err := r.E.Views.WaitFor(ctx, r.group.Index, r.newestOf(who)); err != nil {
-		return ViewError(r.C, err)
+	if err := ld.E.Views.WaitFor(ctx, ld.group.Index, ld.newestOf(who)); err != nil {
+		return ViewError(ld.C, err)
 	}
 	var persons []coupon.ID
 	for _, id := range who {
-		persons = append(persons, r.group.State.Persons(id)...)
+		persons = append(persons, ld.group.State.Persons(id)...)
 	}
-	order, err := r.orderName()
+	order, err := ld.orderName()
 	if err != nil {
 		return err
 	}
-	n, err := r.E.Views.CustomerPast(r.project.Ordinal, order, persons...)
+	n, err := ld.E.Views.CustomerPast(ld.project.Ordinal, order, persons...)
 	if err != nil {
-		return ViewError(r.C, err)
+		return ViewError(ld.C, err)
 	}
 	past.Orders, past.Spent, past.Redemptions = n.Orders-n.OrdersBack, n.Order-n.OrderBack, n.Redemptions-n.RolledBack
 	return nil
@@ -61,30 +61,30 @@ func (r *Redemption) readPast(ctx context.Context) error {
 
 // orderName is the name of the request's own order, which is no earlier one though the shop may have
 // written it down, or redeemed on it; nil where the request does not say which it is.
-func (r *Redemption) orderName() ([]byte, error) {
-	name, _, err := r.orderNamed()
+func (ld *loader) orderName() ([]byte, error) {
+	name, _, err := ld.orderNamed()
 	return name, err
 }
 
 // orderNamed is orderName, and the record that the order began with where the request names it by its id, else nil.
-func (r *Redemption) orderNamed() (name []byte, begun *RedeemedOn, err error) {
-	o := r.req.Order
+func (ld *loader) orderNamed() (name []byte, begun *RedeemedOn, err error) {
+	o := ld.req.Order
 	switch {
 	case o == nil:
 		return nil, nil, nil
 	case o.SourceID != "":
-		return r.orderNumber(), nil, nil
+		return ld.orderNumber(), nil, nil
 	}
-	id, ok := r.E.core.Secret.ParseID(coupon.PrefixOrder, o.ID)
+	id, ok := ld.E.core.Secret.ParseID(coupon.PrefixOrder, o.ID)
 	if !ok {
 		return nil, nil, nil
 	}
-	begun = &RedeemedOn{G: r.E.core.ShardOf(id.Slot)}
+	begun = &RedeemedOn{G: ld.E.core.ShardOf(id.Slot)}
 	ok, err = Event(begun.G, id, &begun.Rec)
 	switch {
 	case err != nil:
-		return nil, nil, HistoryError(r.C, err)
-	case !ok || begun.Rec.Project != r.project.Ordinal:
+		return nil, nil, HistoryError(ld.C, err)
+	case !ok || begun.Rec.Project != ld.project.Ordinal:
 		return nil, nil, nil
 	}
 	return begun.Rec.OrderName(), begun, nil
@@ -92,8 +92,8 @@ func (r *Redemption) orderNamed() (name []byte, begun *RedeemedOn, err error) {
 
 // knownCustomer is the customer, who may have come into being since the request was read, and
 // the guests who turn out to be the same.
-func (r *Redemption) knownCustomer() (who []coupon.ID) {
-	c, state := &r.customer, r.customer.group
+func (ld *loader) knownCustomer() (who []coupon.ID) {
+	c, state := &ld.customer, ld.customer.group
 	id := c.ID
 	if id == (coupon.ID{}) && !c.Source.IsZero() && state != nil {
 		id, _ = state.State.CustomerBySource(c.Source)
@@ -101,28 +101,31 @@ func (r *Redemption) knownCustomer() (who []coupon.ID) {
 	if id != (coupon.ID{}) {
 		who = append(who, id)
 	}
-	if r.group != nil {
-		who = append(who, r.group.State.Apart(id, c.guests)...)
+	if ld.group != nil {
+		who = append(who, ld.group.State.Apart(id, c.guests)...)
 	}
 	return who
 }
 
-func (r *Redemption) newestOf(who []coupon.ID) (seq uint64) {
+func (ld *loader) newestOf(who []coupon.ID) (seq uint64) {
 	for _, id := range who {
-		seq = max(seq, r.group.State.Newest(id))
+		seq = max(seq, ld.group.State.Newest(id))
 	}
 	return seq
 }
 
-// pastStands reports whether the past is still what it was when the look began, so that a refusal is
-// of one state.
-func (r *Redemption) pastStands() bool {
-	return r.replaces != nil || !r.earlier.asked || r.earlier.known && (r.group == nil || r.newestOf(r.knownCustomer()) <= r.seen)
+// checkHistory returns ErrReload if a rule needs the customer's order history and it was not
+// loaded, or has changed since.
+func (ld *loader) checkHistory() error {
+	if ld.earlier.asked && (!ld.earlier.known || ld.group != nil && ld.newestOf(ld.knownCustomer()) > ld.seen) {
+		return ErrReload
+	}
+	return nil
 }
 
 // pastFlag asks the shard for the same.
-func (r *Redemption) pastFlag() uint16 {
-	if r.earlier.asked && !r.earlier.Nobody {
+func (ld *loader) pastFlag() uint16 {
+	if ld.earlier.asked && !ld.earlier.Nobody {
 		return shard.FlagPast
 	}
 	return 0

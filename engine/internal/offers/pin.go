@@ -21,17 +21,17 @@ type triedPIN struct {
 
 // checkPINs finds out what stands against each code for its PIN. asked: the shard was asked about one, and all is to be read
 // again.
-func (r *Redemption) checkPINs(ctx context.Context) (asked bool, err error) {
-	for i := range r.Parts {
-		p := &r.Parts[i]
-		if p.Look.View.PIN.IsZero() || !p.there || !r.needsPIN(p) {
+func (ld *loader) checkPINs(ctx context.Context) (asked bool, err error) {
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
+		if p.Look.View.PIN.IsZero() || !p.there || !ld.needsPIN(p) {
 			continue
 		}
-		outcome, known := r.pinKnown(p)
+		outcome, known := ld.pinKnown(p)
 		if p.facts.PIN = outcome; known {
 			continue
 		}
-		if err := r.E.tryPIN(ctx, r.C, &p.Look.View, p.asked.PIN, &p.pin); err != nil {
+		if err := ld.E.tryPIN(ctx, ld.C, &p.Look.View, p.asked.PIN, &p.pin); err != nil {
 			return false, err
 		}
 		asked = true
@@ -40,29 +40,29 @@ func (r *Redemption) checkPINs(ctx context.Context) (asked bool, err error) {
 }
 
 // needsPIN says whether this request has to give the PIN of a card.
-func (r *Redemption) needsPIN(p *part) bool {
+func (ld *loader) needsPIN(p *redeemable) bool {
 	ask := wire.AskPINTyped
 	if p.campaign != nil && p.campaign.AskPIN != "" {
 		ask = p.campaign.AskPIN
 	}
 	switch {
-	case r.offering || r.listed() != nil: // nobody has typed the code
+	case ld.listed() != nil: // nobody has typed the code
 		return false
 	case ask == wire.AskPINTyped:
-		return !p.asked.Scanned && !r.isSold || core.AsShopper(r.C) != nil // a page could only claim it
+		return !p.asked.Scanned && !ld.req.Sold || core.AsShopper(ld.C) != nil // a page could only claim it
 	}
 	return ask == wire.AskPINAlways
 }
 
 // pinKnown is what can be said of the PIN without the log.
-func (r *Redemption) pinKnown(p *part) (outcome coupon.Outcome, known bool) {
+func (ld *loader) pinKnown(p *redeemable) (outcome coupon.Outcome, known bool) {
 	v := &p.Look.View
 	switch {
 	case strings.TrimSpace(p.asked.PIN) == "":
 		return coupon.PINRequired, true
 	case !p.pin.typed.IsZero() && p.pin.typed.Salt == v.PIN.Salt: // else the card has got another one since
 		return p.pin.outcome, true
-	case r.E.pinWaits(v):
+	case ld.E.pinWaits(v):
 		return coupon.PINWait, true
 	}
 	return coupon.OK, false
@@ -95,9 +95,9 @@ func (e *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pi
 
 // spareReserved lets a server redeem what its session has reserved of a card, and no more, without the PIN. It was given
 // then, and a shop should not have to keep it.
-func (r *Redemption) spareReserved(p *part) {
+func (ev *Evaluation) spareReserved(p *part) {
 	v := &p.Look.View
-	if !r.validates && core.AsShopper(r.C) == nil && v.OwnReserved > 0 && max(p.use.GiftMax, p.use.Gift) <= v.OwnReservedBalance {
+	if !ev.quote && core.AsShopper(ev.C) == nil && v.OwnReserved > 0 && max(p.use.GiftMax, p.use.Gift) <= v.OwnReservedBalance {
 		p.facts.PIN = coupon.OK
 	}
 }
@@ -112,11 +112,11 @@ func (e *Offers) guess(code *codeRef, pin string) uint64 {
 }
 
 // pinDetails says what to do about a refusal for the PIN.
-func (r *Redemption) pinDetails(p *part, refusal coupon.Outcome) string {
+func (ev *Evaluation) pinDetails(p *part, refusal coupon.Outcome) string {
 	switch v := &p.Look.View; {
 	case refusal == coupon.PINRequired:
 		return "Send it as pin with the code"
-	case r.E.pinWaits(v):
+	case ev.E.pinWaits(v):
 		return "The card is locked until " + coupon.FormatInstant(v.PINWait)
 	}
 	return ""

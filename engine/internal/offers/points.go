@@ -16,12 +16,12 @@ import (
 
 // pointsFit reports that the request names points where the code is a loyalty card, and
 // nowhere else: neither may a card be used for nothing, nor money be taken for points.
-func (p *part) pointsFit() bool {
+func (p *redeemable) pointsFit() bool {
 	return p.Look.View.InPoints() == (p.points() > 0 || p.pays()) && (p.reward != nil || p.asked.Reward.ID == "")
 }
 
 // points are those that the request asks for: the price of a reward, or its own number.
-func (p *part) points() int64 {
+func (p *redeemable) points() int64 {
 	if p.reward != nil && !p.pays() {
 		return p.reward.points
 	}
@@ -29,7 +29,7 @@ func (p *part) points() int64 {
 }
 
 // pointsDemand says what is wrong where they do not, and in which field.
-func (r *Redemption) pointsDemand(p *part) (field, details string) {
+func (ev *Evaluation) pointsDemand(p *part) (field, details string) {
 	id := p.asked.Reward.ID
 	switch {
 	case !p.Look.View.InPoints():
@@ -37,11 +37,11 @@ func (r *Redemption) pointsDemand(p *part) (field, details string) {
 	case id == "":
 		return "reward.points", "Specify the number of points to redeem from the loyalty card"
 	}
-	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentReward, id)
+	d, ok := ev.View.DocumentByRef(ev.project.Ordinal, catalog.DocumentReward, id)
 	if !ok {
 		return "reward.id", "Cannot find reward with id " + id
 	}
-	if reward, ok := r.E.Rewards.Of(d); ok && reward.Coin != nil && r.replaces != nil {
+	if reward, ok := ev.E.Rewards.Of(d); ok && reward.Coin != nil && ev.replaces != nil {
 		return "reward.id", "Points cannot be spent in an order change: redeem them afterwards"
 	}
 	return "reward.id", "The reward is unavailable: it is not assigned to the card's program, its campaign has ended, or the card has no owner"
@@ -49,13 +49,13 @@ func (r *Redemption) pointsDemand(p *part) (field, details string) {
 
 // payPoints asks the card for the points that the request names. To the arithmetic of
 // orders a loyalty card is a gift card that pays nothing.
-func (r *Redemption) payPoints(p *part) coupon.Outcome {
+func (ev *Evaluation) payPoints(p *part) coupon.Outcome {
 	if p.pays() {
-		return r.payWithPoints(p)
+		return ev.payWithPoints(p)
 	}
 	points := p.points()
 	p.use.Gift, p.use.GiftMax, p.use.GiftAsked = points, points, points
-	return r.stack.Gift(promo.Gift{HasCredits: true})
+	return ev.stack.Gift(promo.Gift{HasCredits: true})
 }
 
 // pointsOf reads with how many points a card begins. field is the path of w.

@@ -15,29 +15,29 @@ import (
 // no whole number of points, so such a redemption goes back whole or not at all.
 
 // pays reports a card whose points are to pay.
-func (p *part) pays() bool { return p.reward != nil && p.reward.coin != nil }
+func (p *redeemable) pays() bool { return p.reward != nil && p.reward.coin != nil }
 
 // payWithPoints takes off the order what the points are worth: those that the request names, or all that are free. The
 // card gives no more of them than the order needs, and the last one also for a fraction of its worth.
-func (r *Redemption) payWithPoints(p *part) coupon.Outcome {
+func (ev *Evaluation) payWithPoints(p *part) coupon.Outcome {
 	v, coin := &p.Look.View, p.reward.coin
 	switch {
-	case !r.cart.has:
+	case !ev.cart.has:
 		return coupon.MissingOrder
-	case r.cart.isForeign():
+	case ev.cart.isForeign():
 		return coupon.CurrencyMismatch
 	}
-	money, points := rateOf(coin, r.cart.home)
+	money, points := rateOf(coin, ev.cart.home)
 	offered := p.points()
 	if offered == 0 {
 		offered = max(v.Balance-v.ReservedBalance, 1) // a card without any is refused for that
 	}
 	worth, _ := mulDiv(offered, money, points)
-	p.own = promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
-	if refusal := r.stack.Discount(&p.own); refusal != coupon.OK {
+	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
+	if refusal := ev.stack.Discount(d); refusal != coupon.OK {
 		return refusal
 	}
-	step := r.lastStep()
+	step := ev.lastStep()
 	if p.use.GiftAsked = offered; worth == 0 || step.Taken() == 0 { // whatever the project says of codes: points are not spent for nothing
 		return coupon.NoEffect
 	}
@@ -79,9 +79,9 @@ func (s *storedOrder) isPaidWithPoints() bool {
 
 // isInOrderCurrency reports a redemption of an earlier request whose amounts are in the currency of this one. Points
 // pay in that of the project.
-func (r *Redemption) isInOrderCurrency(red *shard.Record) bool {
+func (in *input) isInOrderCurrency(red *shard.Record) bool {
 	if red.PaysWithPoints() {
-		return r.cart.projectCurrency(r.project).Numeric() == r.orderCurrency()
+		return homeCurrency(in.project).Numeric() == in.orderCurrency()
 	}
-	return red.Currency == r.orderCurrency()
+	return red.Currency == in.orderCurrency()
 }

@@ -22,29 +22,29 @@ type lentPoints struct {
 }
 
 // lendPoints has the loyalty cards of the request evaluated with the points that they can get. None move yet.
-func (r *Redemption) lendPoints(ctx context.Context) error {
-	for i := range r.Parts {
-		p := &r.Parts[i]
+func (ld *loader) lendPoints(ctx context.Context) error {
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
 		v := &p.Look.View
 		if p.lent = nil; !v.InPoints() || !p.there || p.was != nil {
 			continue
 		}
-		if err := r.priceByTier(p); err != nil {
+		if err := ld.priceByTier(p); err != nil {
 			return err
 		}
 		missing := p.points() - (v.Balance - v.ReservedBalance)
 		if missing <= 0 {
 			continue
 		}
-		from, spare, err := r.E.otherCards(ctx, r.C, v, r.Parts)
+		from, spare, err := ld.E.otherCards(ctx, ld.C, v, ld.Codes)
 		if err != nil {
 			return err
 		}
 		if spare < missing+v.Debt {
 			continue
 		}
-		if !r.Reads {
-			if can, err := r.E.canTransfer(ctx, r.C); !can {
+		if !ld.readOnly {
+			if can, err := ld.E.canTransfer(ctx, ld.C); !can {
 				return err
 			}
 		}
@@ -56,10 +56,10 @@ func (r *Redemption) lendPoints(ctx context.Context) error {
 
 // bringPoints moves what the codes that are going to be used have counted on. If somebody spends it meanwhile, the shard
 // refuses the redemption.
-func (r *Redemption) bringPoints(ctx context.Context) error {
-	for _, p := range r.chosen {
+func (co *checkout) bringPoints(ctx context.Context) error {
+	for _, p := range co.ev.chosen {
 		if p.lent != nil {
-			if err := r.E.transfer(ctx, r.C, &p.Look.View, p.lent); err != nil {
+			if err := co.E.transfer(ctx, co.C, &p.Look.View, p.lent); err != nil {
 				return err
 			}
 		}
@@ -87,7 +87,7 @@ func (e *Offers) GatherPoints(ctx context.Context, c *core.Call, card *shard.Cod
 
 // otherCards finds the cards of a merged customer in the program of one of them, and how many points they can give.
 // Cards that a request has named spend their points themselves.
-func (e *Offers) otherCards(ctx context.Context, c *core.Call, card *shard.CodeView, named []part) (from []shard.CodePlace, spare int64, err error) {
+func (e *Offers) otherCards(ctx context.Context, c *core.Call, card *shard.CodeView, named []redeemable) (from []shard.CodePlace, spare int64, err error) {
 	if card.Campaign == 0 || card.Holder == (coupon.ID{}) || card.Holder == nobody {
 		return nil, 0, nil
 	}
@@ -109,7 +109,7 @@ func (e *Offers) otherCards(ctx context.Context, c *core.Call, card *shard.CodeV
 			e.LookAt(project, ref, &l)
 			place := shard.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}
 			some := l.View.Spare(max(l.Now, e.core.Clock.UnixMilli()))
-			isOther := l.View.ID != card.ID && !slices.ContainsFunc(named, func(p part) bool { return p.Look.View.ID == l.View.ID })
+			isOther := l.View.ID != card.ID && !slices.ContainsFunc(named, func(p redeemable) bool { return p.Look.View.ID == l.View.ID })
 			if some > 0 && isOther && e.core.ShardOf(ref.Slot) == g && !slices.Contains(from, place) {
 				from, spare = append(from, place), min(spare+some, coupon.AmountMax)
 			}

@@ -157,64 +157,63 @@ func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Ca
 	if now := e.core.Clock.UnixMilli(); campaign.Start > now {
 		req.Now = wire.Time(campaign.Start)
 	}
-	r := e.NewRedemption(c, req)
-	defer r.Release()
-	r.anyCustomer, r.firstOrder, r.tried, r.dryRun = true, first, campaign, true
-	if err := r.BeginOffers(ctx); err != nil {
+	q, err := e.NewQualifier(ctx, c, req, Assumptions{AnyCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first})
+	if err != nil {
 		return nil, err
 	}
-	own := slices.DeleteFunc(e.appendOffers(nil, r.View, r.project, campaign), func(o Offer) bool { return o.stack != nil })
+	defer q.Release()
+	own := slices.DeleteFunc(e.appendOffers(nil, q.View, q.project, campaign), func(o Offer) bool { return o.stack != nil })
 	if len(own) == 0 {
 		return nil, nil
 	}
 	out := &wire.PreflightCart{Items: int64(len(order.Items)), Meets: []wire.PreflightMeeting{}}
 	best := -1
 	for i := range own {
-		fits, err := r.Try(ctx, &own[i])
+		ev, err := q.Try(ctx, &own[i])
 		if err != nil {
 			return nil, err
 		}
-		if check, p := r.refused(); check != nil && best < 0 {
-			out.Key, out.Lacks = check.Outcome.Key(), r.lacksOf(p, check.Outcome)
+		if check, p := ev.refused(); check != nil && best < 0 {
+			out.Key, out.Lacks = check.Outcome.Key(), ev.lacksOf(p, check.Outcome)
 		}
-		if gain := r.gain(); fits && (best < 0 || gain > out.DiscountAmount) {
+		if gain := ev.gain(); ev.Applies() && (best < 0 || gain > out.DiscountAmount) {
 			best, out.DiscountAmount, out.Key, out.Lacks = i, gain, "", nil
 		}
 	}
-	out.Amount, out.Lines = r.stack.Result().Amount, r.linesOf()
+	out.Amount, out.Lines = q.ev.stack.Result().Amount, q.ev.linesOf()
 	if best < 0 {
 		return out, nil
 	}
-	return out, r.findMeetings(ctx, &own[best], out)
+	return out, q.findMeetings(ctx, &own[best], out)
 }
 
 // findMeetings finds what else applies to the order, and whether both do.
-func (r *Redemption) findMeetings(ctx context.Context, own *Offer, out *wire.PreflightCart) error {
+func (q Qualifier) findMeetings(ctx context.Context, own *Offer, out *wire.PreflightCart) error {
 	type found struct {
 		of   *Offer
 		gain int64
 	}
 	var others []found
-	all := r.E.offers.of(r.E, r.View, r.project)
+	all := q.E.offers.of(q.E, q.View, q.project)
 	for i := range all {
 		if all[i].Campaign == own.Campaign || all[i].stack != nil {
 			continue
 		}
-		fits, err := r.Try(ctx, &all[i])
+		ev, err := q.Try(ctx, &all[i])
 		if err != nil {
 			return err
 		}
-		if gain := r.gain(); fits && gain > 0 {
+		if gain := ev.gain(); ev.Applies() && gain > 0 {
 			others = append(others, found{&all[i], gain})
 		}
 	}
 	slices.SortStableFunc(others, func(a, b found) int { return cmp.Compare(b.gain, a.gain) })
 	for _, one := range others[:min(len(others), preflightMeetings)] {
 		m := wire.PreflightMeeting{DiscountAmount: one.gain}
-		if c := r.View.Campaign(one.of.Campaign); c != nil {
+		if c := q.View.Campaign(one.of.Campaign); c != nil {
 			m.CampaignID, m.Name = c.ID, c.Name
 		}
-		both, fit, err := r.tryBoth(ctx, own, one.of)
+		both, fit, err := q.tryBoth(ctx, own, one.of)
 		if err != nil {
 			return err
 		}
@@ -226,22 +225,14 @@ func (r *Redemption) findMeetings(ctx context.Context, own *Offer, out *wire.Pre
 	return nil
 }
 
-// tryBoth evaluates two offers on one order, and reports whether the project's rules let both apply.
-func (r *Redemption) tryBoth(ctx context.Context, a, b *Offer) (sum int64, fit bool, err error) {
-	r.Parts, r.sorted, r.chosen, r.group = make([]part, 2), nil, nil, nil
-	r.wanted, r.stacked = []wire.Redeemable{a.asked[0], b.asked[0]}, coupon.Hash{}
-	for i, o := range [...]*Offer{a, b} {
-		if err := r.addCode(i, o.Ref); err != nil {
-			return 0, false, nil //nolint:nilerr // on two shards: they cannot be redeemed together
-		}
+// tryBoth evaluates two offers on one order, and reports whether the stacking rules allow both.
+func (q Qualifier) tryBoth(ctx context.Context, a, b *Offer) (sum int64, fit bool, err error) {
+	if q.setOffers([]wire.Redeemable{a.asked[0], b.asked[0]}, a, b) != nil {
+		return 0, false, nil //nolint:nilerr // codes on different shards cannot be redeemed together
 	}
-	if r.group == nil {
-		r.group = r.E.core.Shards[0]
-	}
-	r.prepareQueries()
-	if _, _, err := r.Decide(ctx); err != nil {
+	ev, err := q.evaluateOffers(ctx)
+	if err != nil {
 		return 0, false, err
 	}
-	check, _ := r.refused()
-	return r.gain(), check == nil && len(r.chosen) == 2, nil
+	return ev.gain(), ev.Applies() && len(ev.chosen) == 2, nil
 }

@@ -91,9 +91,9 @@ func (e *Offers) isOneOf(p *catalog.Project, g *goods, named []wire.NamedGoods) 
 }
 
 // linesOf says what is in a cart that was tried.
-func (r *Redemption) linesOf() (lines []wire.PreflightLine) {
-	for i := range r.order.Items {
-		it := &r.order.Items[i]
+func (ev *Evaluation) linesOf() (lines []wire.PreflightLine) {
+	for i := range ev.order.Items {
+		it := &ev.order.Items[i]
 		lines = append(lines, wire.PreflightLine{Name: cmp.Or(it.Product.Name, it.SKU.SKU, it.SourceID, it.SKUID, it.ProductID), Quantity: it.Quantity.Or(1)})
 	}
 	return lines

@@ -20,16 +20,17 @@ type profile struct {
 // encrypted where it is stored.
 type profileCache struct {
 	profile profile
-	read    bool
 	known   bool // the request names a customer
 }
 
 // who reads the profile of the request's customer, nil where it names nobody. Without a rule
 // that asks nobody opens it.
-func (r *Redemption) who() *profile {
-	k := &r.profile
-	if !k.read {
-		k.read, k.known = true, r.readProfile(&k.profile)
+func (in *input) who() *profile {
+	k := in.profile
+	if k == nil {
+		k = new(profileCache)
+		k.known = in.readProfile(&k.profile)
+		in.profile = k
 	}
 	if !k.known {
 		return nil
@@ -37,16 +38,16 @@ func (r *Redemption) who() *profile {
 	return &k.profile
 }
 
-func (r *Redemption) readProfile(p *profile) bool {
-	*p = profile{now: r.Now}
-	said := r.E.named(r.req.Customer)
-	if r.customer.Source.IsZero() || said == nil {
+func (in *input) readProfile(p *profile) bool {
+	*p = profile{now: in.Now}
+	said := in.E.named(in.req.Customer)
+	if in.customer.Source.IsZero() || said == nil {
 		return false
 	}
 	var v shard.CustomerView
-	if id := r.customer.ID; id != (coupon.ID{}) && r.E.core.ShardOf(id.Slot).State.Customer(r.project.Ordinal, id, &v) {
+	if id := in.customer.ID; id != (coupon.ID{}) && in.E.core.ShardOf(id.Slot).State.Customer(in.project.Ordinal, id, &v) {
 		if err := DecryptProfile(&v, &p.said); err != nil {
-			r.E.core.Log.Error("failed to decrypt a customer profile needed by a rule", "customer", r.E.CustomerID(v.ID), "error", err)
+			in.E.core.Log.Error("failed to decrypt a customer profile needed by a rule", "customer", in.E.CustomerID(v.ID), "error", err)
 			return false
 		}
 		p.id, p.created, p.updated = v.ID, v.Created, v.Updated

@@ -109,7 +109,7 @@ func joinLimits(some, more []catalog.Limit) []catalog.Limit {
 }
 
 // limitsOf are those that a use of the code meets. Who only asks meets none that never refuse.
-func (p *part) limitsOf(reads bool) []catalog.Limit {
+func (p *redeemable) limitsOf(reads bool) []catalog.Limit {
 	switch {
 	case p.campaign == nil:
 		return nil
@@ -122,15 +122,17 @@ func (p *part) limitsOf(reads bool) []catalog.Limit {
 }
 
 // isTier reports a part that a request named as a promotion tier.
-func (p *part) isTier() bool { return p.asked != nil && p.asked.Object == wire.ObjectPromotionTier }
+func (p *redeemable) isTier() bool {
+	return p.asked != nil && p.asked.Object == wire.ObjectPromotionTier
+}
 
 // object is what the request named, as answers call it.
-func (p *part) object() string {
+func (p *redeemable) object() string {
 	return cmp.Or(p.asked.Object, wire.ObjectVoucher)
 }
 
 // foreign is object for what is no voucher.
-func (p *part) foreign() string {
+func (p *redeemable) foreign() string {
 	if object := p.object(); object != wire.ObjectVoucher {
 		return object
 	}
@@ -139,12 +141,12 @@ func (p *part) foreign() string {
 
 // findTier finds what the tier gives, and adds its terms to those of its campaign. False: there
 // is no such tier, or none that can be read here.
-func (p *part) findTier(r *Redemption) bool {
-	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentTier, p.asked.ID)
+func (p *redeemable) findTier(ld *loader) bool {
+	d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentTier, p.asked.ID)
 	if !ok || p.campaign == nil || d.Campaign != p.campaign.Ordinal {
 		return false
 	}
-	t, ok := r.E.tiers.of(d)
+	t, ok := ld.E.tiers.of(d)
 	if !ok {
 		return false
 	}
@@ -158,7 +160,7 @@ func (p *part) findTier(r *Redemption) bool {
 		f.CampaignUntil, p.until = min(f.CampaignUntil, t.End), min(p.until, t.End)
 	}
 	if t.schedule != nil {
-		p.follow(r, window{t.schedule, cmp.Or(t.Start, d.Created)})
+		p.follow(ld, window{t.schedule, cmp.Or(t.Start, d.Created)})
 	}
 	return true
 }
@@ -196,17 +198,17 @@ func (e *Offers) Hashed(p *catalog.Project, text []byte) codeRef {
 }
 
 // makeTierCodes makes the codes of tiers that have none, and reports whether there was one.
-func (r *Redemption) makeTierCodes(ctx context.Context) (made bool, err error) {
-	for i := range r.Parts {
-		p := &r.Parts[i]
+func (ld *loader) makeTierCodes(ctx context.Context) (made bool, err error) {
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
 		if !p.isTier() || !p.Ref.Known || p.Look.View.Found {
 			continue
 		}
-		d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentTier, p.asked.ID)
+		d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentTier, p.asked.ID)
 		if !ok {
 			continue
 		}
-		if err := r.E.makeTierCode(ctx, r.C, r.project, d); err != nil {
+		if err := ld.E.makeTierCode(ctx, ld.C, ld.project, d); err != nil {
 			return made, err
 		}
 		made = true

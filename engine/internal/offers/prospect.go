@@ -18,28 +18,27 @@ func (e *Offers) Prospect(ctx context.Context, c core.Call, id, customer string)
 	if customer != "" {
 		req.Customer = &wire.Customer{ID: customer}
 	}
-	r := e.NewRedemption(&c, req)
-	defer r.Release()
-	if err := r.BeginOffers(ctx); err != nil {
+	q, err := e.NewQualifier(ctx, &c, req, Assumptions{AnyOrder: true, AnyChannel: true, AnyCustomer: customer == ""})
+	if err != nil {
 		return nil, err
 	}
+	defer q.Release()
 	for _, area := range []staff.Area{staff.Try, staff.Customers} {
 		if !c.Caller.May(area, staff.Read) && (area == staff.Try || customer != "") {
 			return nil, core.Fail(&c, wire.KeyForbidden, "The API key requires the scope "+area.String())
 		}
 	}
-	r.AnyOrder, r.anySale, r.anyCustomer = true, true, customer == ""
-	one, ok := r.offerByID(id)
+	one, ok := q.offerByID(id)
 	if ok {
-		if _, err := r.Try(ctx, &one); err != nil {
+		if _, err := q.Try(ctx, &one); err != nil {
 			return nil, err
 		}
 	}
-	if !ok || !r.Parts[0].there {
+	if !ok || !q.ev.Parts[0].there {
 		return nil, core.Missing(&c, one.Object(), id)
 	}
-	all := r.explainCode(&r.Parts[0])
-	out := &wire.ExplainedRedeemable{Code: id, Checks: r.obstacles(all.Checks), Terms: all.Terms}
+	all := q.ev.explainCode(&q.ev.Parts[0])
+	out := &wire.ExplainedRedeemable{Code: id, Checks: q.obstacles(all.Checks), Terms: all.Terms}
 	if out.Valid = len(out.Checks) == 0; !out.Valid {
 		out.Key = out.Checks[0].Key
 	}
@@ -47,18 +46,18 @@ func (e *Offers) Prospect(ctx context.Context, c core.Call, id, customer string)
 }
 
 // offerByID does not take the text of a code: here nobody can guess one.
-func (r *Redemption) offerByID(id string) (Offer, bool) {
-	if _, ok := r.E.core.Secret.ParseID(coupon.PrefixVoucher, id); ok {
-		return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: id}}, Ref: r.E.ResolveText(r.project, id, nil)}, true
+func (q Qualifier) offerByID(id string) (Offer, bool) {
+	if _, ok := q.E.core.Secret.ParseID(coupon.PrefixVoucher, id); ok {
+		return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: id}}, Ref: q.E.ResolveText(q.project, id, nil)}, true
 	}
-	if c, ok := r.View.CampaignByRef(r.project.Ordinal, id); ok && !IsPromotion(c) {
-		return r.E.offerOf(c), true
+	if c, ok := q.View.CampaignByRef(q.project.Ordinal, id); ok && !IsPromotion(c) {
+		return q.E.offerOf(c), true
 	}
 	return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectCampaign}}}, false
 }
 
 // obstacles are the checks that fail, without those that only miss what was not said.
-func (r *Redemption) obstacles(checks []wire.ExplainCheck) []wire.ExplainCheck {
+func (q Qualifier) obstacles(checks []wire.ExplainCheck) []wire.ExplainCheck {
 	holds := false // the validation rule whose conditions follow: one of them may fail beside an "or"
 	return slices.DeleteFunc(checks, func(c wire.ExplainCheck) bool {
 		passed, known := c.Passed.Get()
@@ -66,7 +65,7 @@ func (r *Redemption) obstacles(checks []wire.ExplainCheck) []wire.ExplainCheck {
 			holds = passed
 		}
 		unsaid := c.Key == wire.KeyMissingOrder || c.Key == wire.KeyMissingAmount ||
-			r.anyCustomer && (c.Key == wire.KeyMissingCustomer || c.Name == coupon.NotTheHolder.String())
+			q.assume.AnyCustomer && (c.Key == wire.KeyMissingCustomer || c.Name == coupon.NotTheHolder.String())
 		return passed || !known || unsaid || c.Need != nil && holds
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -69,10 +68,7 @@ func TryAlone(c *core.Call, ctx context.Context, e *Offers, req *wire.RedeemRequ
 		one := *req
 		one.Redeemables, one.Session = req.Redeemables[i:i+1], nil
 		var out wire.ValidationResponse
-		r := e.NewRedemption(c, &one)
-		err := r.ValidatePublic(ctx, &out)
-		r.Release()
-		if err != nil {
+		if err := e.ValidatePublic(ctx, c, &one, &out); err != nil {
 			return nil, nil, err
 		}
 		tried[i].Rules = out.StackingRules
@@ -83,13 +79,12 @@ func TryAlone(c *core.Call, ctx context.Context, e *Offers, req *wire.RedeemRequ
 	return tried, rest, nil
 }
 
-// ValidatePublic is Validate once the request was checked.
-func (r *Redemption) ValidatePublic(ctx context.Context, out *wire.ValidationResponse) error {
-	if err := r.assess(ctx); err != nil {
-		r.note(refusals.Validation, err)
-		return err
-	}
-	return r.fillValidation(out)
+// ValidatePublic is Validate for a public key whose request has been checked. It lists every code,
+// also in partial mode.
+func (e *Offers) ValidatePublic(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	val := e.newValidation(c, req)
+	defer val.Release()
+	return val.respond(ctx, out)
 }
 
 // IsStranger reports a public key without a proof of who asks.
@@ -104,52 +99,48 @@ func mayHold(c *core.Call, holder coupon.ID) bool {
 }
 
 // mayTell reports whether whoever asks may know why the code is refused.
-func (r *Redemption) mayTell(p *part) bool {
+func (in *input) mayTell(p *part) bool {
 	v := &p.Look.View
 	switch {
-	case core.AsShopper(r.C) == nil, p.isTier(): // a promotion is no secret
+	case core.AsShopper(in.C) == nil, p.isTier(): // a promotion is no secret
 		return true
 	case !v.Found || v.Deleted:
 		return false
 	case p.campaign != nil && p.campaign.PublicCodes:
 		return true
 	}
-	return !IsStranger(r.C) && v.Holder == r.customer.ID
+	return !IsStranger(in.C) && v.Holder == in.customer.ID
 }
 
 // told is a refusal as the caller gets it. What is kept from public keys counts as a wrong
 // guess, and so does a wrong PIN.
-func (r *Redemption) told(p *part, why *wire.Error) *wire.Error {
-	tells := r.mayTell(p)
-	if !tells || why.Key == wire.KeyWrongPIN && core.AsShopper(r.C) != nil {
-		r.E.Above.WrongGuess(r.C, r.E.guess(&p.Ref, p.asked.PIN))
+func (in *input) told(p *part, why *wire.Error) *wire.Error {
+	tells := in.mayTell(p)
+	if !tells || why.Key == wire.KeyWrongPIN && core.AsShopper(in.C) != nil {
+		in.E.Above.WrongGuess(in.C, in.E.guess(&p.Ref, p.asked.PIN))
 	}
 	if tells {
 		return why
 	}
 	details := ""
-	if r.E.typos.of(r.View, r.project, p.asked.ID) {
+	if in.E.typos.of(in.View, in.project, p.asked.ID) {
 		details = typingError
 	}
-	hidden := core.Fail(r.C, wire.KeyNotApplicable, details)
-	hidden.ShopperMessage = r.E.shopperSentence(r.C, hidden)
+	hidden := core.Fail(in.C, wire.KeyNotApplicable, details)
+	hidden.ShopperMessage = in.E.shopperSentence(in.C, hidden)
 	return hidden
 }
 
 // toldAtEnd is told for the error that ends a redemption.
-func (r *Redemption) toldAtEnd(err error) error {
+func (co *checkout) toldAtEnd(err error) error {
 	var e *wire.Error
-	if core.AsShopper(r.C) == nil || !errors.As(err, &e) || len(r.Parts) == 0 {
+	if core.AsShopper(co.C) == nil || !errors.As(err, &e) || len(co.Codes) == 0 {
 		return err
 	}
 	if _, refused := coupon.RefusalOf(e.Key); !refused || e.Key == wire.KeyCapacity || e.ResourceType == "customer" {
 		return err
 	}
-	p := r.blamed
-	if p == nil {
-		p = &r.Parts[0]
-	}
-	return r.told(p, e)
+	return co.told(co.blamedPart(), e)
 }
 
 // HideCustomer leaves of the customer of a redemption what the page said itself: the id opens

@@ -10,7 +10,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -47,7 +46,7 @@ const (
 
 // Qualification is a question for what a customer may use, on its way.
 type Qualification struct {
-	*Redemption
+	Qualifier
 	Scenario
 	found []qualified
 	// heldUntil is up to when the customer's codes were read, where later ones may be missing; else 0.
@@ -69,13 +68,13 @@ type qualified struct {
 // Qualify finds what a customer may use on an order: the best deal first, each offer alone on the
 // order as it came. Limits, budgets, dates and rules are those of a redemption.
 func (e *Offers) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
-	r := e.NewRedemption(&c, &req.Cart)
-	defer r.Release()
-	if err := r.BeginOffers(ctx); err != nil {
+	scenario := scenarios[req.Scenario]
+	r, err := e.NewQualifier(ctx, &c, &req.Cart, Assumptions{AnyOrder: scenario.LeavesOrder, AnyCustomer: scenario.leavesCustomer})
+	if err != nil {
 		return nil, err
 	}
-	q := &Qualification{Redemption: r, Scenario: scenarios[req.Scenario]}
-	r.AnyOrder, r.anyCustomer = q.LeavesOrder, q.leavesCustomer
+	defer r.Release()
+	q := &Qualification{Qualifier: r, Scenario: scenario}
 	if q.leavesCustomer {
 		r.customer = CustomerRef{}
 	}
@@ -86,13 +85,18 @@ func (e *Offers) Qualify(ctx context.Context, c core.Call, req *wire.Qualificati
 	q.found = make([]qualified, 0, len(offers))
 	for i := range offers {
 		one := qualified{Offer: &offers[i]}
-		if one.fits, err = r.Try(ctx, one.Offer); err != nil {
+		ev, err := q.Try(ctx, one.Offer)
+		if one.stack != nil && notTogether(err) {
+			q.found = append(q.found, one)
+			continue
+		}
+		if err != nil {
 			return nil, err
 		}
-		one.gain, one.fits = r.gain(), one.fits && q.isAbout()
+		one.gain, one.fits = ev.gain(), ev.Applies() && q.isAbout()
 		switch {
 		case !one.fits:
-			one.more = r.lacking()
+			one.more = ev.lacking()
 		case len(offers) <= wire.QualificationsDefault:
 			if one.shown, err = q.render(one.Offer); err != nil {
 				return nil, core.AsWire(&c, err)
@@ -109,17 +113,17 @@ func (q *Qualification) isAbout() bool {
 	if !q.aboutLines && !q.takesOffLines {
 		return true
 	}
-	for _, step := range q.ownSteps() {
+	for _, step := range q.ev.ownSteps() {
 		if step.Items != 0 {
 			return true
 		}
 	}
-	return q.aboutLines && slices.ContainsFunc(q.Parts[0].rules, func(one partRule) bool { return one.rules != nil && one.rules.AboutLines() })
+	return q.aboutLines && slices.ContainsFunc(q.ev.Parts[0].rules, func(one partRule) bool { return one.rules != nil && one.rules.AboutLines() })
 }
 
 // gain is what the offer that was tried last takes off the order. What a gift card pays is none.
-func (r *Redemption) gain() (sum int64) {
-	for _, p := range r.chosen {
+func (ev *Evaluation) gain() (sum int64) {
+	for _, p := range ev.chosen {
 		sum += p.use.Applied
 	}
 	return sum
@@ -127,9 +131,9 @@ func (r *Redemption) gain() (sum int64) {
 
 // lacking is how much more the order must cost for the offer that was tried last, where nothing
 // else is in the way.
-func (r *Redemption) lacking() (more int64) {
-	p := &r.Parts[0]
-	if len(r.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.broken.refusal != coupon.OrderRules || p.closed || p.lacks != "" || p.elsewhere {
+func (ev *Evaluation) lacking() (more int64) {
+	p := &ev.Parts[0]
+	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.broken.refusal != coupon.OrderRules || p.closed || p.lacks != "" || p.elsewhere {
 		return 0
 	}
 	facts := p.facts
@@ -141,7 +145,7 @@ func (r *Redemption) lacking() (more int64) {
 		if p.rules[i].rules == nil {
 			return 0
 		}
-		q := r.ruleRequest(p, &p.rules[i])
+		q := ev.ruleRequest(p, &p.rules[i])
 		one, ok := p.rules[i].rules.Lacking(&q)
 		if !ok {
 			return 0
@@ -188,10 +192,12 @@ func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions
 			continue
 		}
 		if one.shown == nil {
-			if still, err := q.Try(ctx, one.Offer); err != nil || !still {
-				if list.Total--; err != nil {
-					return nil, err
-				}
+			ev, err := q.Try(ctx, one.Offer)
+			if err != nil && !notTogether(err) {
+				return nil, err
+			}
+			if err != nil || !ev.Applies() {
+				list.Total--
 				continue // used up since it was tried
 			}
 			if one.shown, err = q.render(one.Offer); err != nil {
@@ -207,13 +213,14 @@ func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions
 	if out.AsOf = q.heldUntil; out.AsOf == 0 {
 		out.AsOf = wire.Time(max(q.Now, q.E.core.Clock.UnixMilli()))
 	}
-	if q.order == nil { // no offer was tried
-		q.order = q.orderSaid()
+	if q.ev == nil { // no offer was tried
+		q.setEvaluation(newEvaluation(&q.input))
+		q.ev.order = q.orderSaid()
 	}
-	q.cart.fill(q.project, q.order)
-	q.priced = q.stack.Start(q.cart.orNil())
-	q.repeatSteps()
-	if out.Order, err = q.steps().Whole(); err != nil {
+	q.ev.cart.fill(q.project, q.ev.order)
+	q.ev.price()
+	q.ev.repeatSteps()
+	if out.Order, err = q.ev.steps().Whole(); err != nil {
 		return nil, core.AsWire(q.C, err)
 	}
 	return out, nil
@@ -261,12 +268,12 @@ func (q *Qualification) near() (out []wire.NearRedeemable) {
 	for _, one := range nearest[:min(len(nearest), nearMax)] {
 		shown := q.describe(one.Offer)
 		near := wire.NearRedeemable{ID: shown.ID, Object: shown.Object, Name: shown.Name, Banner: shown.Banner, CampaignID: shown.CampaignID,
-			MissingAmount: one.more, Message: q.cart.currency.Decimal(one.more) + " more"}
+			MissingAmount: one.more, Message: q.ev.cart.currency.Decimal(one.more) + " more"}
 		if one.tier != nil {
 			if t, ok := q.E.tiers.of(one.tier); ok {
 				near.Discount = t.discount.Shown()
 			}
-		} else if d, ok := q.E.discounts.of(q.View.Campaign(one.Campaign), new(shard.CodeView), new(promo.Discount)); ok {
+		} else if d, ok := q.E.discounts.of(q.View.Campaign(one.Campaign), new(shard.CodeView)); ok {
 			near.Discount = d.Shown()
 		}
 		out = append(out, near)

@@ -19,12 +19,12 @@ import (
 // render shows the offer that was tried last.
 func (q *Qualification) render(o *Offer) (*wire.Qualified, error) {
 	out := q.describe(o)
-	order, err := q.steps().Whole()
+	order, err := q.ev.steps().Whole()
 	if err != nil {
 		return nil, err
 	}
-	if out.Order = order; len(q.Parts) == 1 {
-		out.Result = q.offer(&q.Parts[0])
+	if out.Order = order; len(q.ev.Parts) == 1 {
+		out.Result = q.ev.offer(&q.ev.Parts[0])
 	}
 	return &out, nil
 }

@@ -15,33 +15,33 @@ import (
 
 // anchor is what the key of a request belongs to.
 type anchor struct {
-	part     *part  // the first one that a code can have the name of; nil for none
-	slot     uint16 // where the name lives
-	name     uint64 // 0 when one code is asked for: then it is the code itself
-	unissued bool   // the name is no code's
+	part     *redeemable // the first one that a code can have the name of; nil for none
+	slot     uint16      // where the name lives
+	name     uint64      // 0 when one code is asked for: then it is the code itself
+	unissued bool        // the name is no code's
 }
 
-func (r *Redemption) findAnchor() {
-	if r.replaces != nil {
-		r.anchor = r.replaces.anchor
+func (ld *loader) findAnchor() {
+	if ld.replaces != nil {
+		ld.anchor = ld.replaces.anchor
 		return
 	}
-	if !r.stacked.IsZero() && r.group != nil {
-		r.anchor = r.stackAnchor()
+	if !ld.stacked.IsZero() && ld.group != nil {
+		ld.anchor = ld.stackAnchor()
 		return
 	}
-	for i := range r.Parts {
-		p := &r.Parts[i]
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
 		if !p.Ref.Known {
 			continue
 		}
 		q := &p.Ref.Query
-		r.anchor = anchor{part: p, slot: q.Hash.Slot(), name: shard.NameOf(q.Hash)}
+		ld.anchor = anchor{part: p, slot: q.Hash.Slot(), name: shard.NameOf(q.Hash)}
 		if q.ByPlace { // named by its id, which nobody has before there is the code
-			r.anchor.slot, r.anchor.name = q.Slot, shard.NameOf(coupon.Hash{Lo: uint64(q.Ordinal)})
+			ld.anchor.slot, ld.anchor.name = q.Slot, shard.NameOf(coupon.Hash{Lo: uint64(q.Ordinal)})
 		}
-		if len(r.Parts) == 1 {
-			r.anchor.name = 0
+		if len(ld.Codes) == 1 {
+			ld.anchor.name = 0
 		}
 		return
 	}
@@ -69,61 +69,61 @@ func (a *anchor) ordinal() uint32 {
 }
 
 // prepareQueries says what the looks at the codes ask for.
-func (r *Redemption) prepareQueries() {
-	r.session = r.sessionSaid()
-	r.queryCodes()
+func (ld *loader) prepareQueries() {
+	ld.session = ld.sessionSaid()
+	ld.queryCodes()
 }
 
-func (r *Redemption) queryCodes() {
-	r.findAnchor()
-	for i := range r.Parts {
-		p := &r.Parts[i]
+func (ld *loader) queryCodes() {
+	ld.findAnchor()
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
 		q := &p.Ref.Query
 		// Also where the key does not belong: codes that come in another order are another
 		// request, and must not be used a second time under it.
-		q.Kind, q.Key, q.Session = shard.KindRedeem, r.id.Key, r.session.name
-		r.expectOrder(q)
+		q.Kind, q.Key, q.Session = shard.KindRedeem, ld.id.Key, ld.session.name
+		ld.expectOrder(q)
 	}
 }
 
 // readReceipt looks for what the key was answered with: several codes, or another request
 // that it was used for with the same code.
-func (r *Redemption) readReceipt() {
-	r.receipt = nil
-	a := &r.anchor
+func (ld *loader) readReceipt() {
+	ld.receipt = nil
+	a := &ld.anchor
 	switch {
 	case a.part == nil:
-	case a.name != 0 && r.group.State.OrderReceipt(a.slot, a.name, r.id.Key, &r.before):
-		r.receipt = &r.before
+	case a.name != 0 && ld.group.State.OrderReceipt(a.slot, a.name, ld.id.Key, &ld.buf.receipt):
+		ld.receipt = &ld.buf.receipt
 	case a.part.Look.HasReceipt:
-		r.receipt = &a.part.Look.Receipt
+		ld.receipt = &a.part.Look.Receipt
 	default:
-		r.findReceipt()
+		ld.findReceipt()
 	}
 }
 
 // findReceipt takes what any of the codes was redeemed with for this order of the shop.
-func (r *Redemption) findReceipt() {
-	for i := range r.Parts {
-		if l := &r.Parts[i].Look; l.HasReceipt {
-			r.receipt = &l.Receipt
+func (ld *loader) findReceipt() {
+	for i := range ld.Codes {
+		if l := ld.Codes[i].Look; l.HasReceipt {
+			ld.receipt = &l.Receipt
 			return
 		}
 	}
 }
 
 // lookBack looks in the history for the same.
-func (r *Redemption) lookBack(ctx context.Context) error {
-	for i := range r.Parts {
-		if p := &r.Parts[i]; r.receipt == nil {
-			if err := r.lookBackFor(&p.Ref, &p.Look); err != nil {
+func (ld *loader) lookBack(ctx context.Context) error {
+	for i := range ld.Codes {
+		if p := &ld.Codes[i]; ld.receipt == nil {
+			if err := ld.lookBackFor(&p.Ref, p.Look); err != nil {
 				return err
 			}
-			r.findReceipt()
+			ld.findReceipt()
 		}
 	}
-	if err := r.findReplaced(); err != nil {
-		return OrNil(r.C, err)
+	if err := ld.findReplaced(); err != nil {
+		return OrNil(ld.C, err)
 	}
-	return r.findSpent(ctx)
+	return ld.findSpent(ctx)
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -50,13 +49,13 @@ func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemReq
 	defer r.Release()
 	reply, err := r.runSold(ctx)
 	if err != nil || reply.Outcome == coupon.OK {
-		err = r.conclude(&reply, err, out)
+		err = r.finish(&reply, err, out)
 	} else {
 		if first {
-			_ = r.failed(r.Refusal()) // it is counted, and the caller gets no error
+			_ = r.failed(r.declineError(&reply, nil)) // it is counted, and the caller gets no error
 		}
 		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
-		out.Inapplicable, out.Skipped, err = r.E.leftOutOf(c, &shard.Record{Details: r.appendLeftOut(nil)})
+		out.Inapplicable, out.Skipped, err = r.E.leftOutOf(c, &shard.Record{Details: r.ev.appendLeftOut(nil)})
 	}
 	if err != nil {
 		return false, err
@@ -68,7 +67,6 @@ func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemReq
 
 // runSold decides it. A refusal in the reply without an error says that no code could be redeemed.
 func (r *Redemption) runSold(ctx context.Context) (reply shard.Reply, err error) {
-	r.began = time.Now()
 	if err := r.Begin(ctx); err != nil {
 		return reply, err
 	}
@@ -78,7 +76,13 @@ func (r *Redemption) runSold(ctx context.Context) (reply shard.Reply, err error)
 	if err := r.prove(ctx); err != nil { // the list is as new as the request
 		return reply, err
 	}
-	return r.Run(ctx)
+	reply, err = r.run(ctx, r)
+	if err == nil && reply.Outcome != coupon.OK {
+		if check, _ := r.ev.stopsSale(); check == nil {
+			return reply, nil
+		}
+	}
+	return reply, r.declineError(&reply, err)
 }
 
 // mayChangeSold is asked before a change may get the answer of an earlier one.
@@ -112,16 +116,16 @@ func errSoldIsNoQuestion(c *core.Call) error {
 }
 
 // checkSold refuses a request that may not say that it is sold, or does not say what was given.
-func (r *Redemption) checkSold() error {
-	c, req := r.C, r.req
-	if r.isSold = req.Sold; !r.isSold {
+func (ld *loader) checkSold() error {
+	c, req := ld.C, ld.req
+	if !req.Sold {
 		if i := slices.IndexFunc(req.Redeemables, func(one wire.Redeemable) bool { return one.Given != nil }); i >= 0 {
 			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("redeemables[%d].given", i), "is only allowed with sold: otherwise Scrip calculates the discount")
 		}
 		return nil
 	}
 	switch {
-	case r.Reads || r.validates || r.simulated():
+	case ld.quote || ld.assume.Simulation:
 		return errSoldIsNoQuestion(c)
 	case req.Past:
 		return core.Field(c, wire.KeyInvalidPayload, "sold", "cannot be combined with past")
@@ -176,24 +180,20 @@ func givenFor(one *wire.Redeemable) int64 {
 }
 
 // asGiven puts what the shop gave in the place of what the discount of the code would take off.
-func (r *Redemption) asGiven(p *part) coupon.Outcome {
+func (ev *Evaluation) asGiven(p *part) coupon.Outcome {
 	var lines []int64
 	if p.asked.Given != nil {
 		lines = p.asked.Given.Items
 	}
-	if !r.stack.AsGiven(givenFor(p.asked), lines) {
+	if !ev.stack.AsGiven(givenFor(p.asked), lines) {
 		return coupon.InvalidAmount
 	}
 	return coupon.OK
 }
 
 // misfit says which code gave more than there was.
-func (r *Redemption) misfit(p *part) (field, details string) {
-	i := 0
-	for &r.Parts[i] != p {
-		i++
-	}
-	return r.place(i) + ".given", "The amount exceeds what the preceding codes leave of the order, an item, or the unitemized remainder"
+func (ev *Evaluation) misfit(p *part) (field, details string) {
+	return ev.place(p.index) + ".given", "The amount exceeds what the preceding codes leave of the order, an item, or the unitemized remainder"
 }
 
 // soldCredits are asked of a card: what it paid in the shop, or all that is on it. An empty one is refused.
@@ -204,15 +204,15 @@ func (p *part) soldCredits() int64 {
 
 // stopsSale returns what refuses the sale as a whole, and of which code: the order is over or makes no sense, or reservations
 // of others are in the way, which are used or end before long. nil for nothing.
-func (r *Redemption) stopsSale() (*shard.Check, *part) {
+func (ev *Evaluation) stopsSale() (*shard.Check, *part) {
 	switch {
-	case r.priced != coupon.OK:
-		return &shard.Check{Outcome: r.priced, Refuses: true}, r.sorted[0]
-	case r.isCancelled() || r.paid.isLess:
-		return &shard.Check{Outcome: coupon.OrderRules, Refuses: true}, r.sorted[0]
+	case ev.priced != coupon.OK:
+		return &shard.Check{Outcome: ev.priced, Refuses: true}, ev.sorted[0]
+	case ev.isCancelled() || ev.paid.isLess:
+		return &shard.Check{Outcome: coupon.OrderRules, Refuses: true}, ev.sorted[0]
 	}
 	for _, stops := range [...]coupon.Outcome{coupon.InvalidAmount, coupon.LockedBySession} {
-		for _, p := range r.sorted {
+		for _, p := range ev.sorted {
 			if p.check.Refuses && p.check.Outcome == stops {
 				return &p.check, p
 			}
@@ -221,25 +221,16 @@ func (r *Redemption) stopsSale() (*shard.Check, *part) {
 	return nil, nil
 }
 
-// isAllBeyond reports of a sale that is refused that each of its codes is, and nothing else is wrong.
-func (r *Redemption) isAllBeyond() bool {
-	if !r.isSold {
-		return false
-	}
-	check, _ := r.stopsSale()
-	return check == nil
-}
-
 // keepBeyond refuses again what the list has for this order, though the code may be free by now: the merchant has been told, and
 // may have dealt with it. Points are refused, too: the request does not say how many.
-func (r *Redemption) keepBeyond() {
-	if !r.isSold {
+func (ev *Evaluation) keepBeyond() {
+	if !ev.req.Sold {
 		return
 	}
-	for i := range r.Parts {
-		p := &r.Parts[i]
+	for i := range ev.Parts {
+		p := &ev.Parts[i]
 		why, known := coupon.RedemptionRules, p.there && p.Look.View.InPoints()
-		if d, ok := r.E.findBeyond(r.View, r.project, r.req.Order.SourceID, p.asked); ok && p.was == nil {
+		if d, ok := ev.E.findBeyond(ev.View, ev.project, ev.req.Order.SourceID, p.asked); ok && p.was == nil {
 			entry, _ := beyondOf(d) // one that a later version wrote is there all the same
 			if outcome, refused := coupon.RefusalOf(entry.Key); refused {
 				why = outcome

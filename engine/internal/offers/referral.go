@@ -53,13 +53,13 @@ type referralContent struct {
 
 // refersItself reports that the request comes from the mailbox of the referrer whose code it is. Who is the same customer
 // anyway the shard knows.
-func (r *Redemption) refersItself(p *part) bool {
+func (ev *Evaluation) refersItself(p *part) bool {
 	v := &p.Look.View
 	if !v.Referral || v.Holder == (coupon.ID{}) {
 		return false
 	}
-	who := r.who()
-	return who != nil && r.E.hasMailbox(p.campaign, v.Holder, who.said.Email)
+	who := ev.who()
+	return who != nil && ev.E.hasMailbox(p.campaign, v.Holder, who.said.Email)
 }
 
 // IsReferrer reports whether a customer, who may come into being with an address, is the one who has a referral code.

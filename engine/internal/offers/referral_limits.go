@@ -20,31 +20,31 @@ func referralsPerOrder() *catalog.Limit {
 const secondReferral = "An order accepts only one referral code"
 
 // addReferralLimits adds the implicit limits of a referral code after all others.
-func (r *Redemption) addReferralLimits(p *part) {
-	if len(r.E.core.Shards) > 1 { // meters do not span logs
+func (ld *loader) addReferralLimits(p *redeemable) {
+	if len(ld.E.core.Shards) > 1 { // meters do not span logs
 		return
 	}
 	// A friend can collect any number of codes, so per_customer counts the whole program.
-	if most := p.Look.View.PerCustomer; most > 0 && !r.anyCustomer {
+	if most := p.Look.View.PerCustomer; most > 0 && !ld.assume.AnyCustomer {
 		perFriend := &catalog.Limit{Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions, Most: most}
-		l := LimitAt(perFriend, r.countsAt(), r.zoneOf(p))
-		p.addImplicitLimit(l, r.E.TakeOf(l, &p.Look.View, ""))
+		l := LimitAt(perFriend, ld.countsAt(), ld.zoneOf(p.campaign))
+		p.addImplicitLimit(l, ld.E.TakeOf(l, &p.Look.View, ""))
 	}
-	if o := r.req.Order; o != nil && !wire.Unnamed(o.SourceID) {
-		l := LimitAt(referralsPerOrder(), r.countsAt(), r.zoneOf(p))
-		take := r.E.TakeOf(l, &p.Look.View, "")
-		take.Meter = r.referralMeter()
+	if o := ld.req.Order; o != nil && !wire.Unnamed(o.SourceID) {
+		l := LimitAt(referralsPerOrder(), ld.countsAt(), ld.zoneOf(p.campaign))
+		take := ld.E.TakeOf(l, &p.Look.View, "")
+		take.Meter = ld.referralMeter()
 		p.addImplicitLimit(l, take)
 	}
 }
 
 // referralMeter names the counter of referral codes on the request's order.
-func (r *Redemption) referralMeter() coupon.Hash {
-	return r.E.core.Secret.Hash(r.project.ID, coupon.DomainName, []byte("referred order\x00"+r.req.Order.SourceID))
+func (in *input) referralMeter() coupon.Hash {
+	return in.E.core.Secret.Hash(in.project.ID, coupon.DomainName, []byte("referred order\x00"+in.req.Order.SourceID))
 }
 
 // addImplicitLimit adds a limit unless the campaign or a rule sets its own on the same meter.
-func (p *part) addImplicitLimit(l *limit, take shard.Take) {
+func (p *redeemable) addImplicitLimit(l *limit, take shard.Take) {
 	if len(p.takes) < shard.TakesMax && !take.IsAmong(p.takes) {
 		p.limits = append(p.limits, l)
 		p.takes = append(p.takes, take)
@@ -52,14 +52,14 @@ func (p *part) addImplicitLimit(l *limit, take shard.Take) {
 }
 
 // exceedsReferrals reports whether a code was declined because its order has another referral code.
-func (r *Redemption) exceedsReferrals(p *part) bool {
-	return r.isSecondReferral(p) || p.take > 0 && r.req.Order != nil && p.takes[p.take-1].Meter == r.referralMeter()
+func (ev *Evaluation) exceedsReferrals(p *part) bool {
+	return ev.isSecondReferral(p) || p.take > 0 && ev.req.Order != nil && p.takes[p.take-1].Meter == ev.referralMeter()
 }
 
 // isSecondReferral reports whether the request already applies or keeps another referral code.
 // This also covers orders without a source ID, which have no meter.
-func (r *Redemption) isSecondReferral(p *part) bool {
-	return p.Look.View.Referral && slices.ContainsFunc(r.sorted, func(other *part) bool {
-		return other != p && other.Look.View.Referral && (other.was != nil || slices.Contains(r.chosen, other))
+func (ev *Evaluation) isSecondReferral(p *part) bool {
+	return p.Look.View.Referral && slices.ContainsFunc(ev.sorted, func(other *part) bool {
+		return other != p && other.Look.View.Referral && (other.was != nil || slices.Contains(ev.chosen, other))
 	})
 }

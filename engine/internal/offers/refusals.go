@@ -25,14 +25,14 @@ func (e *Offers) OpenRefusals() error {
 }
 
 // failed counts how a redemption ended and notes it when it was refused.
-func (r *Redemption) failed(err error) error {
-	r.note(refusals.Redemption, err)
-	return r.toldAtEnd(r.E.Metrics.refused(err))
+func (co *checkout) failed(err error) error {
+	co.note(refusals.Redemption, err)
+	return co.toldAtEnd(co.E.Metrics.refused(err))
 }
 
 // note remembers a refusal. Errors of other families are no decisions about a code, and
 // are counted by the metrics alone.
-func (r *Redemption) note(op refusals.Operation, err error) {
+func (co *checkout) note(op refusals.Operation, err error) {
 	var e *wire.Error
 	if !errors.As(err, &e) {
 		return
@@ -40,20 +40,16 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 	if info, ok := wire.Lookup(e.Key); !ok || info.Family != wire.FamilyRefusal {
 		return
 	}
-	r.E.Above.noteUnknown(r.C, e)
-	n := refusals.Refusal{Operation: op, Key: e.Key, Project: r.C.Caller.Project, Customer: r.customer.ID,
-		RequestID: r.C.RequestID, Scope: e.LimitScope, Cause: causeOf(e), Branch: r.at.Branch}
-	p := r.blamed
-	switch {
-	case p != nil:
-	case len(r.Parts) > 0:
-		p = &r.Parts[0]
-	case len(r.req.Redeemables) > 0: // refused before it was looked for
-		n.Code = r.req.Redeemables[0].ID
+	co.E.Above.noteUnknown(co.C, e)
+	n := refusals.Refusal{Operation: op, Key: e.Key, Project: co.C.Caller.Project, Customer: co.customer.ID,
+		RequestID: co.C.RequestID, Scope: e.LimitScope, Cause: causeOf(e), Branch: co.at.Branch}
+	p := co.blamedPart()
+	if p == nil && len(co.req.Redeemables) > 0 { // refused before it was looked for
+		n.Code = co.req.Redeemables[0].ID
 	}
 	if p != nil && e.ValidationRuleID != "" {
 		n.Rule = p.broken.rule.Ordinal
-		if e.Key == wire.KeyCustomerRulesViolated && r.lacksFirstOrder(p) {
+		if e.Key == wire.KeyCustomerRulesViolated && co.ev.lacksFirstOrder(p) {
 			n.Cause = wire.CauseFirstOrder
 		}
 	}
@@ -63,16 +59,16 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 			n.Campaign, n.Voucher, n.Cause = v.Campaign, refusedVoucher(v), cmp.Or(n.Cause, causeInCode(p, e.Key))
 		}
 	}
-	if r.req.Order != nil {
-		n.Order = r.req.Order.SourceID
+	if co.req.Order != nil {
+		n.Order = co.req.Order.SourceID
 	}
-	r.E.RefusalLog.Note(n)
+	co.E.RefusalLog.Note(n)
 }
 
 // asksOn reports what is no refusal for somebody at a till: she is asked for the sum, for more of the cart or for the customer, and goes on.
-func (r *Redemption) asksOn(why *wire.Error) bool {
+func (in *input) asksOn(why *wire.Error) bool {
 	asked := []string{wire.KeyMissingCustomer, wire.KeyMissingOrder, wire.KeyMissingAmount}
-	return r.C.Caller.Staff != 0 && (slices.Contains(asked, why.Key) || why.Lacks != nil && why.Lacks.NotYet)
+	return in.C.Caller.Staff != 0 && (slices.Contains(asked, why.Key) || why.Lacks != nil && why.Lacks.NotYet)
 }
 
 // causeOf says what stood in the way, as far as the key does not: the limit, or the first thing that the cart lacked.
@@ -111,12 +107,12 @@ func causeInCode(p *part, key string) string {
 }
 
 // lacksFirstOrder reports that the broken rule wants a first order. It may be another one when somebody reads of the refusal.
-func (r *Redemption) lacksFirstOrder(p *part) bool {
+func (ev *Evaluation) lacksFirstOrder(p *part) bool {
 	i := slices.IndexFunc(p.rules, func(one partRule) bool { return one.ValidationRule == p.broken.rule && one.rules != nil })
 	if i < 0 {
 		return false
 	}
-	q := r.ruleRequest(p, &p.rules[i])
+	q := ev.ruleRequest(p, &p.rules[i])
 	q.HideCustomer = false // who asks is not told the cause
 	needs, _ := p.rules[i].rules.Lacks(&q)
 	return slices.ContainsFunc(needs, func(n wire.Need) bool { return n.Kind == wire.NeedFirstOrder })

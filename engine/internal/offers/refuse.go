@@ -14,21 +14,21 @@ import (
 
 // refusalOfCode turns a check that refused a code into the answer, with the words that
 // support needs: which switch, which limit, which instant.
-func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
+func (ev *Evaluation) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 	details, field := refusalDetails(c), ""
 	switch c.Outcome {
 	case coupon.RedemptionRules:
 		if p.skip != "" {
 			details = notStackable
 		} else if !p.pointsFit() {
-			field, details = r.pointsDemand(p)
+			field, details = ev.pointsDemand(p)
 		}
 	case coupon.OrderRules:
-		if r.isCancelled() {
-			field, details = r.cancelledOrder()
-		} else if r.paid.isLess {
+		if ev.isCancelled() {
+			field, details = ev.cancelledOrder()
+		} else if ev.paid.isLess {
 			field, details = "order.amount", costsLess
-		} else if d, ok := r.discountOf(p); ok {
+		} else if d, ok := ev.discountOf(p); ok {
 			details = d.Demand()
 		}
 	case coupon.VoucherDisabled:
@@ -41,31 +41,31 @@ func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 			}
 		}
 	case coupon.PINRequired, coupon.PINWait, coupon.WrongPIN:
-		details = r.pinDetails(p, c.Outcome)
+		details = ev.pinDetails(p, c.Outcome)
 	case coupon.MissingAmount:
-		field, details = r.lacksAmount()
+		field, details = ev.lacksAmount()
 	case coupon.InvalidAmount:
-		if r.isSold && r.priced == coupon.OK {
-			field, details = r.misfit(p)
+		if ev.req.Sold && ev.priced == coupon.OK {
+			field, details = ev.misfit(p)
 		}
 	case coupon.NotTheHolder:
 		details = holderDetails(&p.Look.View)
 	case coupon.VoucherNotActiveNow:
-		details = r.opensAgain(p)
+		details = ev.opensAgain(p)
 	case coupon.CurrencyMismatch:
-		details = r.currencies(p)
+		details = ev.currencies(p)
 	case coupon.NoEffect:
-		details = r.whyNoEffect(p) + "The code was not used"
+		details = ev.whyNoEffect(p) + "The code was not used"
 	case coupon.NotFound:
 		details = "Cannot find " + strings.ReplaceAll(p.object(), "_", " ") + " with id " + p.asked.ID
-		if r.E.typos.of(r.View, r.project, p.asked.ID) {
+		if ev.E.typos.of(ev.View, ev.project, p.asked.ID) {
 			details = typingError
 		}
 	}
 	if field == "" && c.Outcome == p.broken.refusal && c.Outcome != coupon.CurrencyMismatch {
 		details = p.broken.details
 	}
-	e := core.Refused(r.C, c.Outcome, details)
+	e := core.Refused(ev.C, c.Outcome, details)
 	if c.Outcome == p.broken.refusal && p.broken.rule != nil {
 		e.ValidationRuleID, e.RuleKey = p.broken.rule.ID, p.broken.key
 	}
@@ -75,10 +75,10 @@ func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 }
 
 // whyNoEffect says why a voucher takes nothing off an order that it is for; "" where that is not plain.
-func (r *Redemption) whyNoEffect(p *part) string {
-	d, discounts := r.discountOf(p)
+func (ev *Evaluation) whyNoEffect(p *part) string {
+	d, discounts := ev.discountOf(p)
 	switch {
-	case r.stack.Result().TotalAmount <= r.cart.order.AlreadyPaid:
+	case ev.stack.Result().TotalAmount <= ev.cart.order.AlreadyPaid:
 		return "Nothing is left to pay. "
 	case discounts && d.Kind == promo.Fixed:
 		return "The fixed price is not below the current price. "
@@ -89,9 +89,9 @@ func (r *Redemption) whyNoEffect(p *part) string {
 }
 
 // lacksAmount names what of the order has no amount.
-func (r *Redemption) lacksAmount() (field, details string) {
-	for i := range r.cart.order.Items {
-		if it := &r.cart.order.Items[i]; !it.HasAmount && !it.HasPrice && it.Quantity > 0 {
+func (ev *Evaluation) lacksAmount() (field, details string) {
+	for i := range ev.cart.order.Items {
+		if it := &ev.cart.order.Items[i]; !it.HasAmount && !it.HasPrice && it.Quantity > 0 {
 			field = "order.items[" + strconv.Itoa(i) + "].price"
 			return field, field + " is missing, and no stored product provides a price"
 		}
@@ -111,36 +111,36 @@ func holderDetails(v *shard.CodeView) string {
 }
 
 // currencies says in which currency the order is, and in which the voucher, a rule or a budget counts.
-func (r *Redemption) currencies(p *part) string {
-	if kept := r.known.kept; kept != coupon.NoCurrency && kept != r.cart.currency {
+func (ev *Evaluation) currencies(p *part) string {
+	if kept := ev.known.kept; kept != coupon.NoCurrency && kept != ev.cart.currency {
 		return keepsCurrency(kept.String())
 	}
-	order, own := r.cart.currency.String(), r.project.Currency
-	if order == "" && r.order != nil {
-		order = r.order.Currency
+	order, own := ev.cart.currency.String(), ev.project.Currency
+	if order == "" && ev.order != nil {
+		order = ev.order.Currency
 	}
 	if v := &p.Look.View; v.IsGift {
 		own = coupon.Currency(v.Currency).String()
 		if said := p.asked.Gift.Currency; said != "" && said != own {
 			return "The credits are in " + said + ", but the voucher is in " + cmp.Or(own, "points")
 		}
-	} else if d, ok := r.discountOf(p); ok {
+	} else if d, ok := ev.discountOf(p); ok {
 		own = cmp.Or(d.Currencies(), own)
-		if _, fits := d.In(r.cart.currency, r.cart.home); fits && r.cart.currency != unknownCurrency && r.cart.isForeign() {
-			return "The order is in " + order + ", but " + r.countedBy(p) + " in " + r.project.Currency
+		if _, fits := d.In(ev.cart.currency, ev.cart.home); fits && ev.cart.currency != unknownCurrency && ev.cart.isForeign() {
+			return "The order is in " + order + ", but " + ev.countedBy(p) + " in " + ev.project.Currency
 		}
 	}
 	switch { // the discount or the card fits, and what counts it does not
-	case own == order && r.isOtherCard(p):
-		return "The order is in " + order + ", but the campaign counts card payments in " + cardCurrency(r.project, p.campaign)
+	case own == order && p.isOtherCard(ev.project):
+		return "The order is in " + order + ", but the campaign counts card payments in " + cardCurrency(ev.project, p.campaign)
 	case own == order:
-		own = r.project.Currency
+		own = ev.project.Currency
 	}
 	return "The order is in " + order + ", but the voucher is in " + own
 }
 
 // countedBy is what refuses other currencies than the project's, though the discount has them.
-func (r *Redemption) countedBy(p *part) string {
+func (ev *Evaluation) countedBy(p *part) string {
 	for i := range p.takes {
 		if m := p.takes[i].Measure; p.limits[i].Most != boundless && (m == shard.MeasureDiscount || m == shard.MeasureOrder) {
 			return "a budget of the voucher is"

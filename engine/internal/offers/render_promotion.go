@@ -85,7 +85,7 @@ func (e *Offers) renderTiers(v catalog.View, c *catalog.Campaign) *wire.Campaign
 
 // withTier adds to the details of a redemption the name that its tier has now: the tier may be
 // gone when the redemption is shown.
-func (r *Redemption) withTier(details []byte, p *part) []byte {
+func (ev *Evaluation) withTier(details []byte, p *part) []byte {
 	if p.promotion == nil {
 		return details
 	}

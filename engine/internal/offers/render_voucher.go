@@ -4,7 +4,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -99,7 +98,7 @@ func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Vouch
 		out.Redemption.RedeemedAmount = out.Gift.SubtractedAmount
 		return out
 	}
-	if d, ok := e.discounts.of(c, code, new(promo.Discount)); ok {
+	if d, ok := e.discounts.of(c, code); ok {
 		out.Discount = d.Shown()
 	}
 	return out

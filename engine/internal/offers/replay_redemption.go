@@ -27,42 +27,40 @@ import (
 
 // replay answers from the receipt: the stored outcome, or a conflict. Not known means that
 // the key has become free.
-func (r *Redemption) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
+func (co *checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
 	switch {
-	case r.paid.repeated && r.costs(rec) != rec.Order && !costsUnknown(rec):
-		return reply, true, r.conflict(rec, "The card already paid for this order when its total was different. Roll back that redemption, then redeem again")
-	case !r.paid.repeated && !r.sameRequest(rec):
-		return reply, true, r.conflict(rec, "")
+	case co.paid.repeated && co.ev.costs(rec) != rec.Order && !costsUnknown(rec):
+		return reply, true, co.conflict(rec, "The card already paid for this order when its total was different. Roll back that redemption, then redeem again")
+	case !co.paid.repeated && !co.sameRequest(rec):
+		return reply, true, co.conflict(rec, "")
 	}
 	if rec.Flags&shard.RecordChild != 0 { // found by its order: the answer is that of the whole
-		if ok, err := Event(r.group, rec.Ref, &r.record); !ok {
-			return reply, true, HistoryError(r.C, err)
+		if ok, err := Event(co.group, rec.Ref, &co.buf.record); !ok {
+			return reply, true, HistoryError(co.C, err)
 		}
-		rec = &r.record
+		rec = &co.buf.record
 	}
-	_, r.ofChange = duesOf(rec)
-	known, err = r.stands(rec)
+	known, err = co.stands(rec)
 	return shard.Reply{Outcome: coupon.OK, Replayed: true, ID: rec.ID, Seq: rec.Seq, Stamp: rec.Stamp}, known, err
 }
 
 // replayed is replay for a receipt that the shard has found.
-func (r *Redemption) replayed(reply *shard.Reply) (known bool, err error) {
-	if ok, err := Record(r.group, reply.Seq, &r.record); !ok {
-		return true, HistoryError(r.C, err)
+func (ld *loader) replayed(reply *shard.Reply) (known bool, err error) {
+	if ok, err := Record(ld.group, reply.Seq, &ld.buf.record); !ok {
+		return true, HistoryError(ld.C, err)
 	}
-	if !r.sameCustomer(&r.record) || r.record.FPVersion == coupon.ListedFingerprintVersion && !r.sameNumber(&r.record) {
-		return true, r.conflict(&r.record, "")
+	if !ld.sameCustomer(&ld.buf.record) || ld.buf.record.FPVersion == coupon.ListedFingerprintVersion && !ld.sameNumber(&ld.buf.record) {
+		return true, ld.conflict(&ld.buf.record, "")
 	}
-	_, r.ofChange = duesOf(&r.record)
-	return r.stands(&r.record)
+	return ld.stands(&ld.buf.record)
 }
 
 // conflict refuses another request than the one that left the record, and says which that was to whom may see it. What
 // public keys are told stays as it is: whoever tries keys would learn who bought something.
-func (r *Redemption) conflict(rec *shard.Record, why string) error {
-	caller := &r.C.Caller
-	if core.AsShopper(r.C) != nil || !caller.May(staff.Redemptions, staff.Read) && (caller.Staff != 0 || !caller.May(staff.RollBack, staff.Change)) {
-		return core.Refused(r.C, coupon.KeyConflict, why)
+func (ld *loader) conflict(rec *shard.Record, why string) error {
+	caller := &ld.C.Caller
+	if core.AsShopper(ld.C) != nil || !caller.May(staff.Redemptions, staff.Read) && (caller.Staff != 0 || !caller.May(staff.RollBack, staff.Change)) {
+		return core.Refused(ld.C, coupon.KeyConflict, why)
 	}
 	id, path := rec.ID, "/rollback"
 	if rec.Flags&shard.RecordChild != 0 {
@@ -71,7 +69,7 @@ func (r *Redemption) conflict(rec *shard.Record, why string) error {
 	if rec.Kind == shard.KindOrder || id != rec.ID {
 		path = "/rollbacks"
 	}
-	first := r.E.RedemptionID(id)
+	first := ld.E.RedemptionID(id)
 	details, change := "It was used for the redemption "+first, "roll that redemption back first, and redeem with a new key"
 	if number := shard.DetailOf(rec.Details, shard.TagOrderSource); len(number) > 0 {
 		details += " of the order " + string(number)
@@ -80,31 +78,31 @@ func (r *Redemption) conflict(rec *shard.Record, why string) error {
 	if why == "" {
 		why = "Use a new key for a different order. If this order has changed: " + change
 	}
-	return core.Refused(r.C, coupon.KeyConflict, details+". "+why+". To roll back: POST /v1/redemptions/"+first+path)
+	return core.Refused(ld.C, coupon.KeyConflict, details+". "+why+". To roll back: POST /v1/redemptions/"+first+path)
 }
 
 // stands refuses what was rolled back. False without an error: its key is free again.
-func (r *Redemption) stands(rec *shard.Record) (bool, error) {
-	if r.isPast && rec.IsPast() {
+func (ld *loader) stands(rec *shard.Record) (bool, error) {
+	if ld.req.Past && rec.IsPast() {
 		return true, nil // it has happened, whatever became of it
 	}
 	several := rec.Kind == shard.KindOrder
-	if several != r.several() { // an order of the first release, of which the amount alone is known
-		return true, r.conflict(rec, "")
+	if _, isChange := duesOf(rec); several != (ld.several() || isChange) { // an order of the first release, of which the amount alone is known
+		return true, ld.conflict(rec, "")
 	}
 	ids := []coupon.ID{rec.ID}
 	if several {
 		ids = shard.Children(nil, rec)
 	}
-	back, err := rolledBack(r.group, ids)
+	back, err := rolledBack(ld.group, ids)
 	// One command may have given all of them back while they were read one by one.
 	for again := -1; err == nil && back != 0 && back != len(ids) && back != again; {
 		again = back
-		back, err = rolledBack(r.group, ids)
+		back, err = rolledBack(ld.group, ids)
 	}
 	switch {
 	case err != nil:
-		return true, HistoryError(r.C, err)
+		return true, HistoryError(ld.C, err)
 	case back == 0:
 		return true, nil
 	case back == len(ids) && rec.Flags&shard.RecordDerived != 0:
@@ -114,8 +112,8 @@ func (r *Redemption) stands(rec *shard.Record) (bool, error) {
 	if back != len(ids) {
 		details = "Some of the vouchers of this request were rolled back, the others are still redeemed. Roll back the rest before you redeem all of them again"
 	}
-	refusal := core.Refused(r.C, coupon.AlreadyRolledBack, details)
-	refusal.ResourceID, refusal.ResourceType = r.E.RedemptionID(rec.ID), "redemption"
+	refusal := core.Refused(ld.C, coupon.AlreadyRolledBack, details)
+	refusal.ResourceID, refusal.ResourceType = ld.E.RedemptionID(rec.ID), "redemption"
 	return true, refusal
 }
 

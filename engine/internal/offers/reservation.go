@@ -39,18 +39,18 @@ func (e *Offers) SessionName(project uint32, key string) coupon.Hash {
 }
 
 // sessionSaid reads the session of the request. Without a key there is nothing to use up.
-func (r *Redemption) sessionSaid() session {
-	ask := r.req.Session
+func (ld *loader) sessionSaid() session {
+	ask := ld.req.Session
 	if ask == nil || ask.Key == "" {
 		return session{ask: ask}
 	}
-	return session{key: ask.Key, name: r.E.SessionName(r.C.Caller.Project, ask.Key), ask: ask}
+	return session{key: ask.Key, name: ld.E.SessionName(ld.C.Caller.Project, ask.Key), ask: ask}
 }
 
 // reserve makes the session one that is to be made, under a new key where the request
 // has none.
-func (r *Redemption) reserve() error {
-	s := &r.session
+func (ld *loader) reserve() error {
+	s := &ld.session
 	if s.ask == nil {
 		return nil
 	}
@@ -58,18 +58,18 @@ func (r *Redemption) reserve() error {
 		var random [16]byte
 		_, _ = rand.Read(random[:]) // it never fails
 		s.key = coupon.PrefixSession + strings.ToLower(base32.HexEncoding.WithPadding(base32.NoPadding).EncodeToString(random[:]))
-		s.name = r.E.SessionName(r.C.Caller.Project, s.key)
+		s.name = ld.E.SessionName(ld.C.Caller.Project, s.key)
 	}
-	s.most = cmp.Or(r.project.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
+	s.most = cmp.Or(ld.project.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
 	return nil
 }
 
 // lasts is for how many milliseconds the session holds: as long as the request asks, and
 // no longer than each campaign allows and each code can be redeemed.
-func (r *Redemption) lasts() int64 {
-	millis := r.mayLast()
-	for _, p := range r.chosen {
-		if left := min(p.Look.View.Until, p.facts.CampaignUntil) - r.Now; left > 0 {
+func (ev *Evaluation) lasts() int64 {
+	millis := ev.mayLast()
+	for _, p := range ev.chosen {
+		if left := min(p.Look.View.Until, p.facts.CampaignUntil) - ev.Now; left > 0 {
 			millis = min(millis, left)
 		}
 	}
@@ -77,9 +77,9 @@ func (r *Redemption) lasts() int64 {
 }
 
 // mayLast is lasts where no code ends before that.
-func (r *Redemption) mayLast() int64 {
+func (ev *Evaluation) mayLast() int64 {
 	most := int64(coupon.SessionSecondsDefault)
-	for i, p := range r.chosen {
+	for i, p := range ev.chosen {
 		own := int64(coupon.SessionSecondsDefault)
 		if c := p.campaign; c != nil {
 			own = cmp.Or(c.SessionSeconds, own)
@@ -88,7 +88,7 @@ func (r *Redemption) mayLast() int64 {
 			most = own
 		}
 	}
-	if asked := r.session.ask.Millis(); asked > 0 {
+	if asked := ev.session.ask.Millis(); asked > 0 {
 		return min(asked, most*1000)
 	}
 	return most * 1000

@@ -26,18 +26,18 @@ type reservedTake struct {
 // findReserved notes what the session has reserved of the limit at a place, in a period that it
 // may have begun in: none lasts longer than a day, which may reach past two midnights where
 // the clocks were put forward.
-func (r *Redemption) findReserved(p *part, at int, subject string) {
+func (ld *loader) findReserved(p *redeemable, at int, subject string) {
 	now := p.limits[at]
-	if now.Period == "" || r.session.name.IsZero() || r.session.reserves() {
+	if now.Period == "" || ld.session.name.IsZero() || ld.session.reserves() {
 		return
 	}
 	v := &p.Look.View
 	place := shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign}
-	zone := r.E.ZoneOf(r.project, p.campaign)
-	for end := now.within.From; end > r.Now-coupon.SessionSecondsMax*1000; {
+	zone := ld.E.ZoneOf(ld.project, p.campaign)
+	for end := now.within.From; end > ld.Now-coupon.SessionSecondsMax*1000; {
 		then := LimitAt(now.Limit, end-1, zone)
-		take := r.E.TakeOf(then, v, subject)
-		if most := r.group.State.Reserved(r.session.name, &place, &take, r.customer.ID); most >= 0 {
+		take := ld.E.TakeOf(then, v, subject)
+		if most := ld.group.State.Reserved(ld.session.name, &place, &take, ld.customer.ID); most >= 0 {
 			p.reserved = append(p.reserved, reservedTake{at: at, then: counted{limit: then, take: take}, most: most})
 			return
 		}
@@ -46,11 +46,11 @@ func (r *Redemption) findReserved(p *part, at int, subject string) {
 }
 
 // lookReserved reads the meters of what was noted.
-func (r *Redemption) lookReserved(p *part) {
+func (ld *loader) lookReserved(p *redeemable) {
 	for i := range p.reserved {
 		k := &p.reserved[i]
 		k.now = counted{p.limits[k.at], p.takes[k.at], p.meters[k.at]}
-		k.then.meter = r.lookTakes(nil, p.Look.View.Campaign, []shard.Take{k.then.take})[0]
+		k.then.meter = ld.lookTakes(nil, p.Look.View.Campaign, []shard.Take{k.then.take})[0]
 	}
 }
 

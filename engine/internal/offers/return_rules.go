@@ -27,7 +27,7 @@ func (r *GoodsReturn) rules() func(step int, kept *promo.Goods) bool {
 	some := false
 	for i := range s.children {
 		if d := s.Steps[i].Discount; d != nil && d.OfGoods {
-			parts[i] = q.soldBy(&s.children[i])
+			parts[i] = &part{redeemable: *q.soldBy(&s.children[i])}
 			some = some || len(parts[i].rules) > 0
 		}
 	}
@@ -39,12 +39,12 @@ func (r *GoodsReturn) rules() func(step int, kept *promo.Goods) bool {
 	}
 }
 
-// again is the request of the sale once more, on the day of the sale.
-func (r *GoodsReturn) again() *Redemption {
-	q := r.E.NewRedemption(r.C, &wire.RedeemRequest{Order: r.Sold.asked()})
-	q.View = r.E.core.Catalog.View()
-	q.project, q.group, q.Now, q.ofGoods = ProjectOf(r.C, q.View), r.G, r.Sold.parent.Stamp, true
-	return q
+// again returns the request of the sale, as of the time of the sale.
+func (r *GoodsReturn) again() *checkout {
+	co := r.E.newCheckout(r.C, &wire.RedeemRequest{Order: r.Sold.asked()})
+	co.useView(r.E.core.Catalog.View())
+	co.group, co.Now = r.G, r.Sold.parent.Stamp
+	return co
 }
 
 // asked is the order of a sale as a request would say it.
@@ -56,29 +56,30 @@ func (s *storedOrder) asked() *wire.Order {
 }
 
 // soldBy is the code of a redemption, with the rules that it followed then.
-func (r *Redemption) soldBy(rec *shard.Record) *part {
-	p := &part{asked: new(wire.Redeemable)}
-	r.group.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &p.Look)
-	p.there = p.findFacts(r)
-	r.findRules(p)
+func (ld *loader) soldBy(rec *shard.Record) *redeemable {
+	p := &redeemable{asked: new(wire.Redeemable)}
+	p.Look = new(shard.Look)
+	ld.group.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, p.Look)
+	p.there = p.findFacts(ld)
+	ld.findRules(p)
 	for i := range p.rules {
-		p.rules[i].rules = r.ruleOfThen(p, &p.rules[i], rec.Stamp)
+		p.rules[i].rules = p.ruleOfThen(ld.E, &p.rules[i], rec.Stamp)
 	}
 	p.rules = slices.DeleteFunc(p.rules, func(one partRule) bool { return one.rules == nil })
 	return p
 }
 
 // ruleOfThen is a rule of a code as it was when an order was sold; nil where the code did not follow it, or nobody knows.
-func (r *Redemption) ruleOfThen(p *part, one *partRule, sold int64) *promo.Rules {
+func (p *redeemable) ruleOfThen(e *Offers, one *partRule, sold int64) *promo.Rules {
 	if one.ValidationRule == nil || p.assigned(one.ValidationRule) > sold {
 		return nil
 	}
-	rules, _ := r.E.Rules.Of(one.AsOf(sold))
+	rules, _ := e.Rules.Of(one.AsOf(sold))
 	return rules
 }
 
 // assigned is when the code began to follow a rule.
-func (p *part) assigned(rule *catalog.ValidationRule) int64 {
+func (p *redeemable) assigned(rule *catalog.ValidationRule) int64 {
 	if p.terms != nil && p.terms.Rule == rule.ID {
 		return p.terms.Assigned
 	}
@@ -92,17 +93,18 @@ func (p *part) assigned(rule *catalog.ValidationRule) int64 {
 
 // meets asks the rules of a code for what is left of the order.
 func (r *GoodsReturn) meets(p *part, kept *promo.Goods) bool {
-	q := r.again()
-	defer q.Release()
-	q.knowLines()
-	q.cart.fill(q.project, q.order)
+	co := r.again()
+	defer co.Release()
+	q := newEvaluation(&co.input)
+	defer q.release()
+	q.ofGoods = true
 	q.lendLines()
 	for i := range kept.Items {
 		kept.Items[i].Known = q.cart.order.Items[i].Known
 	}
 	for i := range p.rules {
 		asked := promo.RuleRequest{Order: q.order, Items: kept.Items, Amount: kept.Amount, InitialAmount: kept.Amount, TotalAmount: kept.Left,
-			Now: q.Now, Zone: q.zoneOf(p), UTCBounds: q.E.core.IsLegacy(q.project), Context: &ruleContext{q, p}, OfGoods: true, OrderAlone: true}
+			Now: q.Now, Zone: q.zoneOf(p.campaign), UTCBounds: q.E.core.IsLegacy(q.project), Context: &ruleContext{q, p}, OfGoods: true, OrderAlone: true}
 		if refusal, _ := p.rules[i].rules.Check(&asked); refusal != coupon.OK {
 			return false
 		}

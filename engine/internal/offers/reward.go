@@ -27,26 +27,26 @@ type pricedReward struct {
 
 // findReward finds the reward that the request names in the program of the card; nil for none that
 // can be given.
-func (r *Redemption) findReward(p *part) *pricedReward {
-	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentAssignment, AssignmentKey(p.asked.Reward.ID, p.campaign.ID))
+func (ld *loader) findReward(p *redeemable) *pricedReward {
+	d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentAssignment, AssignmentKey(p.asked.Reward.ID, p.campaign.ID))
 	if !ok {
 		return nil
 	}
-	price, ok := r.E.Rewards.Of(d)
-	reward, known := r.E.Rewards.Of(r.View.Document(d.Parent))
+	price, ok := ld.E.Rewards.Of(d)
+	reward, known := ld.E.Rewards.Of(ld.View.Document(d.Parent))
 	if !ok || !known {
 		return nil
 	}
 	out := &pricedReward{assignment: d.Ordinal, points: price.Points}
 	if reward.Coin != nil {
-		if r.replaces != nil {
+		if ld.replaces != nil {
 			return nil
 		}
 		out.points, out.coin, out.byBalance = 0, reward.Coin, true
 	}
 	if reward.Campaign != "" {
-		given, ok := r.View.CampaignByRef(r.project.Ordinal, reward.Campaign)
-		if !ok || !GivesRewards(given, r.Now) || p.Look.View.Holder == (coupon.ID{}) {
+		given, ok := ld.View.CampaignByRef(ld.project.Ordinal, reward.Campaign)
+		if !ok || !GivesRewards(given, ld.Now) || p.Look.View.Holder == (coupon.ID{}) {
 			return nil
 		}
 		out.campaign = given.Ordinal

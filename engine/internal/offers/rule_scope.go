@@ -62,7 +62,7 @@ func renderScope(scope *wire.RuleTargetsAsked) wire.RuleTargets {
 }
 
 // scoped is the discount of a code within the scopes of its rules. Free units name their product themselves.
-func (p *part) scoped(d *promo.Discount) *promo.Discount {
+func (p *redeemable) scoped(d *promo.Discount) *promo.Discount {
 	var scopes []promo.Scope
 	for i := range p.rules {
 		if scope := p.rules[i].scope(); scope != nil && d.Kind != promo.Unit {
@@ -99,10 +99,10 @@ func (p *part) paysNoOrder() bool {
 }
 
 // targetsOf are the lines that a discount is for, and those that it is not for, as a validation lists them.
-func (r *Redemption) targetsOf(p *part, step *promo.Step) (to, notTo wire.DiscountTargets) {
+func (ev *Evaluation) targetsOf(p *part, step *promo.Step) (to, notTo wire.DiscountTargets) {
 	var included, excluded []wire.DiscountTarget
-	if d, ok := r.discountOf(p); ok && len(d.ApplicableTo)+len(d.Scopes) > 0 {
-		included, excluded = d.ShownLines(r.cart.order.Items, step)
+	if d, ok := ev.discountOf(p); ok && len(d.ApplicableTo)+len(d.Scopes) > 0 {
+		included, excluded = d.ShownLines(ev.cart.order.Items, step)
 	}
 	return wire.TargetsOf(included), wire.TargetsOf(excluded)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -113,27 +114,27 @@ func AsRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
 
 // TryRule evaluates a rule for one order, without a code.
 func (e *Offers) TryRule(ctx context.Context, c core.Call, rule *catalog.ValidationRule, rules *promo.Rules, s *RuleSample) (*wire.RuleTestResult, error) {
-	r := e.NewRedemption(&c, &s.Req)
-	defer r.Release()
-	if err := r.BeginOffers(ctx); err != nil {
+	r, err := e.NewQualifier(ctx, &c, &s.Req, Assumptions{})
+	if err != nil {
 		return nil, err
 	}
+	defer r.Release()
 	if r.group = r.customer.group; r.group == nil {
 		r.group = e.core.Shards[0]
 	}
 	r.Now = cmp.Or(r.simulatedFor(), e.core.Clock.UnixMilli())
-	r.knowLines()
-	r.cart.fill(r.project, r.order)
-	r.lendLines()
-	r.priced = r.stack.Start(r.cart.orNil())
+	ev := newEvaluation(&r.input)
+	defer ev.release()
+	ev.lendLines()
+	ev.price()
 	p, one := new(part), partRule{ValidationRule: rule, rules: rules}
-	p.rules = append(p.rules, one)
-	r.beforeCode(p)
+	p.Look, p.rules = new(shard.Look), []partRule{one}
+	ev.beforeCode(p)
 	for range rules.Limits() {
 		one.takes = append(one.takes, -1)
 	}
 	ask := func() promo.RuleRequest {
-		q := r.ruleRequest(p, &one)
+		q := ev.ruleRequest(p, &one)
 		q.Event, q.HideMetadata = s.Event, s.redemption != "" && q.HideCustomer
 		for i := range q.Room {
 			q.Room[i].Free = !q.Room[i].Nobody

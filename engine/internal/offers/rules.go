@@ -58,49 +58,49 @@ type brokenRule struct {
 type orderAmounts struct{ amount, initial, total int64 }
 
 // findRules reads which validation rules the code follows.
-func (r *Redemption) findRules(p *part) {
-	p.rules, p.broken = nil, brokenRule{}
+func (ld *loader) findRules(p *redeemable) {
+	p.rules = nil
 	if !p.there {
 		return
 	}
 	if p.campaign != nil {
 		for i := range p.campaign.Rules {
-			r.addRule(p, r.View.ValidationRule(p.campaign.Rules[i].Rule))
+			ld.addRule(p, ld.View.ValidationRule(p.campaign.Rules[i].Rule))
 		}
 	}
 	if p.terms != nil && p.terms.Rule != "" {
-		own, _ := r.View.ValidationRuleByID(r.project.Ordinal, p.terms.Rule)
-		r.addRule(p, own)
+		own, _ := ld.View.ValidationRuleByID(ld.project.Ordinal, p.terms.Rule)
+		ld.addRule(p, own)
 	}
 }
 
-func (r *Redemption) addRule(p *part, rule *catalog.ValidationRule) {
+func (ld *loader) addRule(p *redeemable, rule *catalog.ValidationRule) {
 	one := partRule{ValidationRule: rule}
-	one.rules, _ = r.E.Rules.Of(rule)
+	one.rules, _ = ld.E.Rules.Of(rule)
 	p.rules = append(p.rules, one)
 }
 
 // beforeCode notes what the order costs before this code: what it adds must not help it to
 // meet a rule.
-func (r *Redemption) beforeCode(p *part) {
+func (ev *Evaluation) beforeCode(p *part) {
 	if len(p.rules) == 0 {
 		return
 	}
-	result := r.stack.Result()
+	result := ev.stack.Result()
 	p.before = orderAmounts{result.Amount, result.InitialAmount, result.TotalAmount}
-	d, ok := r.discountOf(p)
+	d, ok := ev.discountOf(p)
 	if !ok {
-		d = &promo.Discount{OfGoods: r.isOfGoods(p)}
+		d = &promo.Discount{OfGoods: ev.isOfGoods(p)}
 	}
-	r.stack.Purchase(&r.goods, r.given, d)
+	ev.stack.Purchase(&ev.goods, ev.given, d)
 	if d.OfGoods {
-		p.before = orderAmounts{r.goods.Amount, r.goods.Amount, r.goods.Left}
+		p.before = orderAmounts{ev.goods.Amount, ev.goods.Amount, ev.goods.Left}
 	}
 }
 
 // followRules evaluates the validation rules of the code. What they count is checked once more
 // together with the redemption, as far as they rest on it.
-func (r *Redemption) followRules(p *part) {
+func (ev *Evaluation) followRules(p *part) {
 	p.broken = brokenRule{}
 	for i := range p.takes {
 		p.takes[i].Limit = p.limits[i].Most
@@ -109,19 +109,19 @@ func (r *Redemption) followRules(p *part) {
 		one := &p.rules[i]
 		if one.rules == nil { // a later version wrote it: what cannot be read lets nothing pass
 			p.broken = brokenRule{refusal: coupon.OrderRules, details: "This version cannot read a validation rule of the voucher", rule: one.ValidationRule}
-			r.E.Metrics.RulesUnanswered.Inc()
+			ev.E.Metrics.RulesUnanswered.Inc()
 			return
 		}
 		if p.broken = p.scopeOfCard(one); p.broken.refusal != coupon.OK {
 			return
 		}
-		q := r.ruleRequest(p, one)
+		q := ev.ruleRequest(p, one)
 		refusal, details := one.rules.Check(&q)
 		same := q.Same()
 		p.from, p.until = max(p.from, same.From), min(p.until, same.Until)
 		if refusal != coupon.OK {
 			if p.broken = (brokenRule{refusal, details, one.ValidationRule, q.Broken(), q.Demand()}); q.Unanswered() {
-				r.E.Metrics.RulesUnanswered.Inc()
+				ev.E.Metrics.RulesUnanswered.Inc()
 			}
 			return
 		}
@@ -135,22 +135,22 @@ func (r *Redemption) followRules(p *part) {
 	}
 }
 
-func (r *Redemption) ruleRequest(p *part, rule *partRule) promo.RuleRequest {
-	q := promo.RuleRequest{Order: r.order, Items: r.cart.order.Items, Metadata: r.req.Metadata, Unpriced: r.priced,
+func (ev *Evaluation) ruleRequest(p *part, rule *partRule) promo.RuleRequest {
+	q := promo.RuleRequest{Order: ev.order, Items: ev.cart.order.Items, Metadata: ev.req.Metadata, Unpriced: ev.priced,
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
-		Languages: Languages(r.C), Now: r.Now, Zone: r.zoneOf(p), Context: &ruleContext{r, p}, Room: r.roomOf(p, rule), AnyOrder: r.AnyOrder, AnyCustomer: r.anyCustomer,
-		UTCBounds: r.E.core.IsLegacy(r.project), AnySale: r.anySale, FirstOrder: r.firstOrder, HideCustomer: core.AsShopper(r.C) != nil || !r.C.Caller.May(staff.Customers, staff.Read)}
-	q.OfGoods = r.isOfGoods(p)
-	if q.OfGoods || len(r.stack.Steps()) > 0 && p.skip == "" { // earlier steps may have made units free
-		q.Items = r.goods.Items
+		Languages: Languages(ev.C), Now: ev.Now, Zone: ev.zoneOf(p.campaign), Context: &ruleContext{ev, p}, Room: ev.roomOf(p, rule), AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
+		UTCBounds: ev.E.core.IsLegacy(ev.project), AnySale: ev.assume.AnyChannel, FirstOrder: ev.assume.FirstOrder, HideCustomer: core.AsShopper(ev.C) != nil || !ev.C.Caller.May(staff.Customers, staff.Read)}
+	q.OfGoods = ev.isOfGoods(p)
+	if q.OfGoods || len(ev.stack.Steps()) > 0 && p.skip == "" { // earlier steps may have made units free
+		q.Items = ev.goods.Items
 	}
-	if key := r.View.Key(r.C.Caller.Key); key != nil {
+	if key := ev.View.Key(ev.C.Caller.Key); key != nil {
 		q.AccessKey = []string{key.ID, key.AppID, key.Name}
 	}
 	switch {
-	case !r.cart.has:
+	case !ev.cart.has:
 		q.Unpriced = coupon.MissingOrder
-	case r.cart.isForeign() && !p.Look.View.IsGift: // a gift card pays in its own currency
+	case ev.cart.isForeign() && !p.Look.View.IsGift: // a gift card pays in its own currency
 		q.Unpriced = coupon.CurrencyMismatch
 	}
 	return q
@@ -158,58 +158,58 @@ func (r *Redemption) ruleRequest(p *part, rule *partRule) promo.RuleRequest {
 
 // ruleContext is what rules ask of a request that it does not say itself.
 type ruleContext struct {
-	r *Redemption
-	p *part
+	ev *Evaluation
+	p  *part
 }
 
 // Customer is who the request is about. Who comes into being with it does so now.
 func (k *ruleContext) Customer() (c *wire.Customer, created int64) {
-	who := k.r.who()
+	who := k.ev.who()
 	if who == nil {
 		return nil, 0
 	}
-	return &who.said, cmp.Or(who.created, k.r.Now)
+	return &who.said, cmp.Or(who.created, k.ev.Now)
 }
 
 // IsHolder reports whether the code was given to the customer.
 func (k *ruleContext) IsHolder() bool {
 	holder := k.p.Look.View.Holder
-	return holder != (coupon.ID{}) && holder == k.r.customer.Who()
+	return holder != (coupon.ID{}) && holder == k.ev.customer.Who()
 }
 
 // Past is what the customer ordered before. Where it has not been read yet the engine looks again.
 func (k *ruleContext) Past() promo.Past {
-	past, _ := k.r.Past()
+	past, _ := k.ev.Past()
 	return past
 }
 
 // inSegment reports whether the customer is in a segment.
-func (k *ruleContext) InSegment(segment string) (in, known bool) { return k.r.inSegment(segment) }
+func (k *ruleContext) InSegment(segment string) (in, known bool) { return k.ev.inSegment(segment) }
 
 // inCollection reports whether a line's product is in a collection.
 func (k *ruleContext) InCollection(collection string, line int) (in, known bool) {
-	return k.r.inCollection(collection, line)
+	return k.ev.inCollection(collection, line)
 }
 
 // IsCollection reports whether a text names a collection, and no product or SKU.
-func (k *ruleContext) IsCollection(text string) bool { return k.r.isCollection(text) }
+func (k *ruleContext) IsCollection(text string) bool { return k.ev.isCollection(text) }
 
 // Product is what is stored of a line's product.
 func (k *ruleContext) Product(line int) (metadata wire.Raw, price int64, priced bool) {
-	return k.r.productOf(line)
+	return k.ev.productOf(line)
 }
 
 // ruleCheckPrefix begins the name of the check of a whole validation rule.
 const ruleCheckPrefix = "validation_rule "
 
 // explainRules shows each rule of the code's validation rules, then what they say together.
-func (r *Redemption) explainRules(p *part, checks []wire.ExplainCheck) []wire.ExplainCheck {
+func (ev *Evaluation) explainRules(p *part, checks []wire.ExplainCheck) []wire.ExplainCheck {
 	for i := range p.rules {
 		one := &p.rules[i]
 		if one.rules == nil {
 			continue
 		}
-		q := r.ruleRequest(p, one)
+		q := ev.ruleRequest(p, one)
 		refusal, _ := one.rules.Check(&q)
 		whole := wire.ExplainCheck{Name: ruleCheckPrefix + one.ID, Key: refusal.Key(), Passed: wire.Some(refusal == coupon.OK), Wanted: one.rules.Logic()}
 		if refusal == coupon.OK {
@@ -218,7 +218,7 @@ func (r *Redemption) explainRules(p *part, checks []wire.ExplainCheck) []wire.Ex
 		checks = append(checks, whole)
 		one.rules.Explain(&q, func(c promo.RuleCheck) {
 			shown := shownCheck(c, refusal)
-			shown.Need = &r.namedNeeds([]wire.Need{c.Need})[0]
+			shown.Need = &ev.namedNeeds([]wire.Need{c.Need})[0]
 			checks = append(checks, shown)
 		})
 	}

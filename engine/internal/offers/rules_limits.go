@@ -20,19 +20,19 @@ const boundless = coupon.AmountMax
 
 // readRuleLimits finds what the rules of the code count, after the limits of its campaign: one
 // that counts the same has the same take.
-func (r *Redemption) readRuleLimits(p *part) {
+func (ld *loader) readRuleLimits(p *redeemable) {
 	for i := range p.rules {
 		one := &p.rules[i]
 		if one.rules == nil {
 			continue
 		}
 		for _, l := range one.rules.Limits() {
-			one.takes = append(one.takes, r.takeForRule(p, &l))
+			one.takes = append(one.takes, ld.takeForRule(p, &l))
 		}
 	}
 }
 
-func (r *Redemption) takeForRule(p *part, l *promo.RuleLimit) int {
+func (ld *loader) takeForRule(p *redeemable, l *promo.RuleLimit) int {
 	want := catalog.Limit{Scope: l.Scope, Identifier: l.Identifier, Period: l.Period, Measure: l.Measure, Most: boundless}
 	if p.campaign == nil { // such a code stands for itself
 		switch l.Scope {
@@ -42,7 +42,7 @@ func (r *Redemption) takeForRule(p *part, l *promo.RuleLimit) int {
 			want.Scope = wire.ScopePerCustomerPerCode
 		}
 	}
-	if byCustomer(&want) && r.customer.Who() == (coupon.ID{}) || want.Measure == wire.MeasureGiftAmount && r.isOtherCard(p) {
+	if byCustomer(&want) && ld.customer.Who() == (coupon.ID{}) || want.Measure == wire.MeasureGiftAmount && p.isOtherCard(ld.project) {
 		return -1
 	}
 	for i, k := range p.limits {
@@ -55,11 +55,11 @@ func (r *Redemption) takeForRule(p *part, l *promo.RuleLimit) int {
 	}
 	subject := ""
 	if l.Identifier == promo.IdentifierAccessKey {
-		if key := r.View.Key(r.C.Caller.Key); key != nil {
+		if key := ld.View.Key(ld.C.Caller.Key); key != nil {
 			subject = key.ID
 		}
 	}
-	r.addLimit(p, LimitAt(&want, r.countsAt(), r.zoneOf(p)), subject)
+	ld.addLimit(p, LimitAt(&want, ld.countsAt(), ld.zoneOf(p.campaign)), subject)
 	return len(p.takes) - 1
 }
 
@@ -67,32 +67,32 @@ func byCustomer(l *catalog.Limit) bool {
 	return l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign
 }
 
-// ZoneOf is the zone by whose clocks a code counts.
-func (r *Redemption) zoneOf(p *part) *time.Location {
-	if p.campaign == nil {
-		return r.E.ZoneOf(r.project, new(catalog.Campaign))
+// zoneOf returns the time zone of a campaign, or the project's if c is nil.
+func (in *input) zoneOf(c *catalog.Campaign) *time.Location {
+	if c == nil {
+		return in.E.ZoneOf(in.project, new(catalog.Campaign))
 	}
-	return r.E.ZoneOf(r.project, p.campaign)
+	return in.E.ZoneOf(in.project, c)
 }
 
 // roomOf is what is left of the limits of a rule, for what this redemption takes.
-func (r *Redemption) roomOf(p *part, rule *partRule) (room []promo.RuleRoom) {
+func (ev *Evaluation) roomOf(p *part, rule *partRule) (room []promo.RuleRoom) {
 	for i, l := range rule.rules.Limits() {
 		at := rule.takes[i]
-		if l.Measure == wire.MeasureGiftAmount && r.isOtherCard(p) {
+		if l.Measure == wire.MeasureGiftAmount && p.isOtherCard(ev.project) {
 			room = append(room, promo.RuleRoom{Unpriced: coupon.CurrencyMismatch})
 			continue
 		}
 		if at < 0 {
-			room = append(room, promo.RuleRoom{Nobody: r.customer.Who() == (coupon.ID{})})
+			room = append(room, promo.RuleRoom{Nobody: ev.customer.Who() == (coupon.ID{})})
 			continue
 		}
 		if p.use.Foreign && p.takes[at].Measure == shard.MeasureDiscount {
 			room = append(room, promo.RuleRoom{Unpriced: coupon.CurrencyMismatch})
 			continue
 		}
-		if p.takes[at].Measure == shard.MeasureOrder && r.unpriced() != coupon.OK {
-			room = append(room, promo.RuleRoom{Unpriced: r.unpriced()})
+		if p.takes[at].Measure == shard.MeasureOrder && ev.unpriced() != coupon.OK {
+			room = append(room, promo.RuleRoom{Unpriced: ev.unpriced()})
 			continue
 		}
 		used := p.found[at].Used

@@ -35,21 +35,21 @@ type window struct {
 }
 
 // follow finds out whether a window is open, and how long that stays so. All must be.
-func (p *part) follow(r *Redemption, w window) {
+func (p *redeemable) follow(ld *loader, w window) {
 	p.windows = append(p.windows, w)
-	open, same := w.At(r.Now, w.start, r.zoneOf(p))
+	open, same := w.At(ld.Now, w.start, ld.zoneOf(p.campaign))
 	p.closed, p.from, p.until = p.closed || !open, max(p.from, same.From), min(p.until, same.Until)
 }
 
 // followTerms finds what the code says for itself beside its campaign. Terms that cannot be read,
 // since a later version wrote them, open nothing.
-func (p *part) followTerms(r *Redemption) {
+func (p *redeemable) followTerms(ld *loader) {
 	p.terms = nil
-	d := r.E.TermsOf(r.View, r.project, p.Look.View.Code)
+	d := ld.E.TermsOf(ld.View, ld.project, p.Look.View.Code)
 	if d == nil {
 		return
 	}
-	terms, ok := r.E.terms.of(d)
+	terms, ok := ld.E.terms.of(d)
 	if p.closed = p.closed || !ok; !ok {
 		return
 	}
@@ -60,18 +60,18 @@ func (p *part) followTerms(r *Redemption) {
 	if p.Look.View.Mask&shard.SpecFrom != 0 {
 		start = p.Look.View.From
 	}
-	p.follow(r, window{terms.schedule, start})
+	p.follow(ld, window{terms.schedule, start})
 }
 
 // followSchedule finds out whether the campaign is open, and how long that stays so. One
 // that cannot be read, since a later version wrote it, opens nothing.
-func (p *part) followSchedule(r *Redemption) {
+func (p *redeemable) followSchedule(ld *loader) {
 	if len(p.campaign.Schedule) == 0 {
 		return
 	}
-	schedule, ok := r.E.schedules.of(p.campaign)
+	schedule, ok := ld.E.schedules.of(p.campaign)
 	if p.closed = !ok; ok {
-		p.follow(r, window{schedule, scheduleStart(p.campaign)})
+		p.follow(ld, window{schedule, scheduleStart(p.campaign)})
 	}
 }
 
@@ -137,11 +137,11 @@ func PatchedSchedule(w wire.Schedule, req *wire.ScheduleUpdate) *wire.Schedule {
 }
 
 // opensAgain says when all windows of a code are open next.
-func (r *Redemption) opensAgain(p *part) string {
+func (ev *Evaluation) opensAgain(p *part) string {
 	if len(p.windows) == 0 {
 		return "" // what it says of that cannot be read
 	}
-	switch at, never := r.nextOpen(p, r.Now); {
+	switch at, never := ev.nextOpen(p, ev.Now); {
 	case never:
 		return "It will not be active again before it expires"
 	case at != 0:
@@ -151,8 +151,8 @@ func (r *Redemption) opensAgain(p *part) string {
 }
 
 // nextOpen is the first instant, from one on, at which all windows of a code are open; 0 where none was found.
-func (r *Redemption) nextOpen(p *part, from int64) (at int64, never bool) {
-	at, zone := from, r.zoneOf(p)
+func (ev *Evaluation) nextOpen(p *part, from int64) (at int64, never bool) {
+	at, zone := from, ev.zoneOf(p.campaign)
 	for range opensStepsMax {
 		next := at
 		for _, w := range p.windows {

@@ -10,27 +10,27 @@ import (
 
 // checkSchemas holds the metadata of a request against the project's schemas. A validation
 // asks, too: what is valid can be redeemed.
-func (r *Redemption) checkSchemas() error {
-	if !r.View.HasDocuments() {
+func (in *input) checkSchemas() error {
+	if !in.View.HasDocuments() {
 		return nil
 	}
 	check := func(object, field string, metadata []byte) error {
-		return r.E.metadataMeets(r.View, r.C, object, field, metadata)
+		return in.E.metadataMeets(in.View, in.C, object, field, metadata)
 	}
-	if err := check(schemaRedemption, "metadata", r.req.Metadata); err != nil {
+	if err := check(schemaRedemption, "metadata", in.req.Metadata); err != nil {
 		return err
 	}
-	if said := r.req.Customer; said != nil && len(said.Metadata) > 0 {
-		if who := r.who(); who != nil {
+	if said := in.req.Customer; said != nil && len(said.Metadata) > 0 {
+		if who := in.who(); who != nil {
 			if err := check(SchemaCustomer, "customer.metadata", who.said.Metadata); err != nil {
 				return err
 			}
 		}
 	}
-	if r.req.Order == nil {
+	if in.req.Order == nil {
 		return nil
 	}
-	return r.E.orderMeetsSchemas(r.View, r.C, r.req.Order, "order.")
+	return in.E.orderMeetsSchemas(in.View, in.C, in.req.Order, "order.")
 }
 
 // orderMeetsSchemas holds the metadata of an order and its lines against the project's schemas.

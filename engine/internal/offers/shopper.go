@@ -72,11 +72,11 @@ var sentenceOfReserved = map[string]sentence{
 }
 
 // forShopper is the sentence for a code that was just refused, with what the look has seen.
-func (r *Redemption) forShopper(p *part, c *shard.Check, e *wire.Error) string {
-	if r.C.Languages == "" {
+func (ev *Evaluation) forShopper(p *part, c *shard.Check, e *wire.Error) string {
+	if ev.C.Languages == "" {
 		return ""
 	}
-	in, v := r.E.languageOf(r.C), &p.Look.View
+	in, v := ev.E.languageOf(ev.C), &p.Look.View
 	byRule := c.Outcome == p.broken.refusal && e.Field == ""
 	switch {
 	case p.skip != "" && c.Outcome == coupon.RedemptionRules:
@@ -84,7 +84,7 @@ func (r *Redemption) forShopper(p *part, c *shard.Check, e *wire.Error) string {
 	case byRule && p.broken.demand.Message != "":
 		return p.broken.demand.Message
 	case byRule && p.broken.demand.Least > 0:
-		return in.withAmount(sayFromAmount, p.broken.demand.Least, r.cart.currency)
+		return in.withAmount(sayFromAmount, p.broken.demand.Least, ev.cart.currency)
 	case byRule && c.Outcome == coupon.CustomerRules:
 		return in.says[sayNotForYou]
 	case c.Outcome == coupon.GiftAmountExceeded && c.Actual > 0:

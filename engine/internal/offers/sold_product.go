@@ -84,21 +84,21 @@ func CurrencyOfCards(p *catalog.Project, m *catalog.Campaign) string {
 }
 
 // sellsCards reports an order that has a line of gift cards.
-func (r *Redemption) sellsCards() bool {
-	return slices.ContainsFunc(r.lines, func(k knownLine) bool { return k.isCard() })
+func (ev *Evaluation) sellsCards() bool {
+	return slices.ContainsFunc(ev.lines, func(k knownLine) bool { return k.isCard() })
 }
 
 // No gift card pays on an order that sells some. A refund gives it its money back at once, whatever was spent of the others.
 const noCardForCards = "Gift cards cannot pay for an order that includes gift cards: sell them in a separate order"
 
-func (r *Redemption) takesNoCard() bool {
-	return r.listed() == nil && (r.sellsCards() || r.known.sellsCards)
+func (ev *Evaluation) takesNoCard() bool {
+	return ev.listed() == nil && (ev.sellsCards() || ev.known.sellsCards)
 }
 
 // sparingCards is a discount as it is for the order. One that is computed from all that an order costs would sell money
 // for less than it is worth: where cards are sold, each discount is one of goods.
-func (r *Redemption) sparingCards(d *promo.Discount) *promo.Discount {
-	if d.OfGoods || !r.sellsCards() {
+func (ev *Evaluation) sparingCards(d *promo.Discount) *promo.Discount {
+	if d.OfGoods || !ev.sellsCards() {
 		return d
 	}
 	ofGoods := *d

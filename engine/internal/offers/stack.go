@@ -20,29 +20,29 @@ type stackBody struct {
 }
 
 // spread finds what is to be redeemed: what the request names, of stacks their tiers.
-func (r *Redemption) spread() error {
-	r.wanted, r.stacked = r.req.Redeemables, coupon.Hash{}
-	for i := range r.wanted {
-		if r.wanted[i].Object == wire.ObjectPromotionStack {
-			return r.spreadStacks()
+func (ld *loader) spread() error {
+	ld.wanted, ld.stacked = ld.req.Redeemables, coupon.Hash{}
+	for i := range ld.wanted {
+		if ld.wanted[i].Object == wire.ObjectPromotionStack {
+			return ld.spreadStacks()
 		}
 	}
 	return nil
 }
 
-func (r *Redemption) spreadStacks() error {
+func (ld *loader) spreadStacks() error {
 	var wanted []wire.Redeemable
-	for i := range r.req.Redeemables {
-		q := &r.req.Redeemables[i]
+	for i := range ld.req.Redeemables {
+		q := &ld.req.Redeemables[i]
 		if q.Object != wire.ObjectPromotionStack {
 			wanted = append(wanted, *q)
 			continue
 		}
-		if r.stacked.IsZero() {
-			r.stacked = r.E.core.Secret.Hash(r.project.ID, coupon.DomainCode, []byte(q.ID))
+		if ld.stacked.IsZero() {
+			ld.stacked = ld.E.core.Secret.Hash(ld.project.ID, coupon.DomainCode, []byte(q.ID))
 		}
-		d, _ := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentStack, q.ID)
-		stack, ok := r.E.stacks.Of(d)
+		d, _ := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentStack, q.ID)
+		stack, ok := ld.E.stacks.Of(d)
 		if !ok {
 			wanted = append(wanted, *q)
 			continue
@@ -52,39 +52,27 @@ func (r *Redemption) spreadStacks() error {
 		}
 	}
 	if len(wanted) > wire.RedeemablesMax {
-		return core.Field(r.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("has more than %d promotion tiers and vouchers, including those in stacks", wire.RedeemablesMax))
+		return core.Field(ld.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("has more than %d promotion tiers and vouchers, including those in stacks", wire.RedeemablesMax))
 	}
-	r.wanted = wanted
-	return nil
-}
-
-// spreadAgain follows a stack that was changed since the last look.
-func (r *Redemption) spreadAgain() error {
-	if r.stacked.IsZero() {
-		return nil
-	}
-	if err := r.findCodes(); err != nil {
-		return err
-	}
-	r.queryCodes()
+	ld.wanted = wanted
 	return nil
 }
 
 // stackAnchor is what the key of a request with a stack belongs to.
-func (r *Redemption) stackAnchor() anchor {
-	a := r.E.anchorIn(r.group, r.stacked, r.id.Key)
-	a.part = &r.Parts[0]
+func (ld *loader) stackAnchor() anchor {
+	a := ld.E.anchorIn(ld.group, ld.stacked, ld.id.Key)
+	a.part = &ld.Codes[0]
 	return a
 }
 
 // several reports a request whose answer has a redemption that stands for all of them.
-func (r *Redemption) several() bool {
-	return len(r.Parts) > 1 || !r.stacked.IsZero() || r.replaces != nil || r.ofChange
+func (in *input) several() bool {
+	return len(in.Codes) > 1 || !in.stacked.IsZero() || in.replaces != nil
 }
 
 // place names what of the request a code comes from.
-func (r *Redemption) place(i int) string {
-	if !r.stacked.IsZero() {
+func (in *input) place(i int) string {
+	if !in.stacked.IsZero() {
 		return "redeemables"
 	}
 	return fmt.Sprintf("redeemables[%d]", i)

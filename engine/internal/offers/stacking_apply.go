@@ -13,37 +13,35 @@ import (
 // The project's stacking rules: in which order codes are applied, and which of them go
 // together. What they leave out is skipped, not refused: alone it might be applied.
 
-// readRules reads the rules as the project has them now.
-func (r *Redemption) readRules() {
-	if r.rulesOf != r.project {
-		r.rules, r.rulesOf = StackingRules(r.project), r.project
-	}
-	r.partial = r.isSold || IsPartial(r.req, &r.rules)
+// readRules loads the project's stacking rules.
+func (ld *loader) readRules() {
+	ld.rules, _ = ld.E.stacking.Find(ld.project, func() (wire.StackingRules, error) { return StackingRules(ld.project), nil })
+	ld.partial = ld.req.Sold || IsPartial(ld.req, ld.rules)
 }
 
 // sort puts the codes into the order in which they are applied.
-func (r *Redemption) sort() {
-	rules := &r.rules
-	r.sorted = r.sorted[:0]
-	for i := range r.Parts {
-		r.sorted = append(r.sorted, &r.Parts[i])
+func (ev *Evaluation) sort() {
+	rules := ev.rules
+	ev.sorted = ev.sorted[:0]
+	for i := range ev.Parts {
+		ev.sorted = append(ev.sorted, &ev.Parts[i])
 	}
-	if len(r.Parts) == 1 {
+	if len(ev.Parts) == 1 {
 		return
 	}
 	if rules.SortingRule == wire.SortCategory {
-		slices.SortStableFunc(r.sorted, func(a, b *part) int { return cmp.Compare(r.placeOf(a.category()), r.placeOf(b.category())) })
+		slices.SortStableFunc(ev.sorted, func(a, b *part) int { return cmp.Compare(ev.placeOf(a.category()), ev.placeOf(b.category())) })
 	}
-	for i, p := range r.sorted {
+	for i, p := range ev.sorted {
 		p.place = i
 	}
-	if rules.GiftCards == wire.CardsLast || r.isSold {
-		slices.SortStableFunc(r.sorted, func(a, b *part) int { return cmp.Compare(a.paysOnOrder(), b.paysOnOrder()) })
+	if rules.GiftCards == wire.CardsLast || ev.req.Sold {
+		slices.SortStableFunc(ev.sorted, func(a, b *part) int { return cmp.Compare(a.paysOnOrder(), b.paysOnOrder()) })
 	}
 }
 
 // paysOnOrder is 0 for what takes off, 1 for points that pay what is left of the goods, and 2 for a gift card.
-func (p *part) paysOnOrder() int {
+func (p *redeemable) paysOnOrder() int {
 	if v := &p.Look.View; v.Found && v.IsGift && !v.InPoints() {
 		return 2
 	}
@@ -69,18 +67,18 @@ func inRequest[T any](of []T, parts []*part) []T {
 func comparePlaces(a, b *part) int { return cmp.Compare(a.place, b.place) }
 
 // checkCount refuses more codes than the project takes, and one that is named twice.
-func (r *Redemption) checkCount() error {
-	if most := r.rules.RedeemablesLimit; int64(len(r.Parts)) > most {
-		return core.Field(r.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", most))
+func (in *input) checkCount() error {
+	if most := in.rules.RedeemablesLimit; int64(len(in.Codes)) > most {
+		return core.Field(in.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", most))
 	}
-	for i := range r.Parts {
-		v := &r.Parts[i].Look.View
+	for i := range in.Codes {
+		v := &in.Codes[i].Look.View
 		for k := range i {
-			if w := &r.Parts[k].Look.View; v.Found && w.Found && v.Slot == w.Slot && v.Ordinal == w.Ordinal && v.Ordinal != shard.NoCode {
-				if !r.stacked.IsZero() {
-					return core.Field(r.C, wire.KeyInvalidPayload, "redeemables", "has "+r.Parts[i].asked.ID+" twice")
+			if w := &in.Codes[k].Look.View; v.Found && w.Found && v.Slot == w.Slot && v.Ordinal == w.Ordinal && v.Ordinal != shard.NoCode {
+				if !in.stacked.IsZero() {
+					return core.Field(in.C, wire.KeyInvalidPayload, "redeemables", "has "+in.Codes[i].asked.ID+" twice")
 				}
-				return core.Field(r.C, wire.KeyInvalidPayload, r.place(i), "is the same as "+r.place(k))
+				return core.Field(in.C, wire.KeyInvalidPayload, in.place(i), "is the same as "+in.place(k))
 			}
 		}
 	}
@@ -101,13 +99,13 @@ type stackingFilter struct {
 // newFilter begins a pass by counting the codes that the order already has. A code that conflicts
 // with them, or that an earlier pass left out, excludes no other. The only code of an order is
 // always applied, since every limit allows one.
-func (r *Redemption) newFilter() (f stackingFilter) {
-	if len(r.Parts) == 1 && (len(r.paid.stack.codes) == 0 || !r.Parts[0].there) {
+func (ev *Evaluation) newFilter() (f stackingFilter) {
+	if len(ev.Parts) == 1 && (len(ev.paid.stack.codes) == 0 || !ev.Parts[0].there) {
 		return f
 	}
-	f = stackingFilter{StackingRules: &r.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(r.paid.stack.codes)}
-	for _, p := range r.sorted {
-		if p.was != nil && !r.isLeftOut(p) {
+	f = stackingFilter{StackingRules: ev.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(ev.paid.stack.codes)}
+	for _, p := range ev.sorted {
+		if p.was != nil && !ev.isLeftOut(p) {
 			f.onOrder = append(f.onOrder, p.stackedCode())
 		}
 	}
@@ -115,12 +113,12 @@ func (r *Redemption) newFilter() (f stackingFilter) {
 		f.count(code.category)
 	}
 	competes := func(p *part) bool {
-		return !r.isLeftOut(p) && !r.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
+		return !ev.isLeftOut(p) && !ev.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
 	}
-	if i := slices.IndexFunc(r.sorted, func(p *part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
-		f.alone = r.sorted[i]
+	if i := slices.IndexFunc(ev.sorted, func(p *part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
+		f.alone = ev.sorted[i]
 	}
-	f.excludes = slices.ContainsFunc(r.sorted, func(p *part) bool {
+	f.excludes = slices.ContainsFunc(ev.sorted, func(p *part) bool {
 		return slices.Contains(f.ExclusiveCategories, p.category()) && competes(p) && !f.yieldsToAlone(p)
 	})
 	return f

@@ -21,7 +21,7 @@ import (
 type orderStack struct {
 	checked bool // the evaluation depends on the order's redemptions
 	codes   []stackedCode
-	named   []*part // the parts of this request that are among them
+	named   []int // indexes of the request's codes that are among them
 }
 
 // stackedCode holds the properties of a code that stacking rules test.
@@ -31,60 +31,61 @@ type stackedCode struct {
 	alone    bool // a discount of an exclusive campaign
 }
 
-func (p *part) stackedCode() stackedCode {
+func (p *redeemable) stackedCode() stackedCode {
 	discount := p.paysOnOrder() == 0
 	return stackedCode{p.category(), discount, discount && p.campaign != nil && p.campaign.Exclusive}
 }
 
 // readOrderStack fills r.paid.stack. It follows readPaid, and reuses the order if that has read it.
-func (r *Redemption) readOrderStack(ctx context.Context) error {
-	if r.replaces != nil || r.isPast || r.AnyOrder || r.group == nil || r.req.Order == nil {
+func (ld *loader) readOrderStack(ctx context.Context) error {
+	if ld.assume.AnyOrder || ld.group == nil || ld.req.Order == nil {
 		return nil
 	}
-	o := r.paid.order
-	if !r.paid.orderRead {
-		if wire.Unnamed(r.req.Order.SourceID) || !r.restrictsStacking() {
+	o := ld.paid.order
+	if !ld.paid.orderRead {
+		if wire.Unnamed(ld.req.Order.SourceID) || !ld.restrictsStacking() {
 			return nil
 		}
-		known, err := r.E.sparesOrders(ctx)
+		known, err := ld.E.sparesOrders(ctx)
 		if !known {
-			return OrNil(r.C, err)
+			return OrNil(ld.C, err)
 		}
-		o, err = r.E.redeemedOnNumber(ctx, r.C, r.project, r.orderNumber())
+		o, err = ld.E.redeemedOnNumber(ctx, ld.C, ld.project, ld.orderNumber())
 		if errors.Is(err, errViewsBehind) {
-			err = r.checkUnindexedStack()
+			err = ld.checkUnindexedStack()
 		}
 		if err != nil {
-			return OrNil(r.C, err)
+			return OrNil(ld.C, err)
 		}
 	}
-	s := &r.paid.stack
-	s.checked = !r.validates
-	if o == nil || r.listed() != nil || r.validates && !r.sees(o) {
+	s := &ld.paid.stack
+	s.checked = !ld.quote
+	if o == nil || ld.listed() != nil || ld.quote && !ld.sees(o) {
 		return nil
 	}
 	counted := map[[2]uint32]bool{}
-	return OrNil(r.C, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
-		own, code := r.named(red), [2]uint32{uint32(red.ID.Slot), red.Ordinal}
-		if !active || counted[code] || own != nil && r.validates { // a validation evaluates its codes afresh
+	return OrNil(ld.C, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		own, code := ld.named(red), [2]uint32{uint32(red.ID.Slot), red.Ordinal}
+		if !active || counted[code] || own != nil && ld.quote { // a validation evaluates its codes afresh
 			return nil
 		}
 		counted[code] = true
-		s.codes = append(s.codes, r.stackedCodeOf(red))
+		s.codes = append(s.codes, ld.stackedCodeOf(red))
 		if own != nil {
-			s.named = append(s.named, own)
+			s.named = append(s.named, own.index)
 		}
 		return nil
 	}))
 }
 
 // stackedCodeOf returns the current stacking properties of a redeemed code or promotion tier.
-func (r *Redemption) stackedCodeOf(red *shard.Record) stackedCode {
-	p := part{campaign: r.View.Campaign(red.Campaign)}
-	r.E.core.ShardOf(red.ID.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, &p.Look)
-	if code := p.Look.View.Code; r.E.isTierCode(code) {
-		if d, ok := r.View.DocumentByRef(red.Project, catalog.DocumentTier, string(code)); ok {
-			p.promotion, _ = r.E.tiers.of(d)
+func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
+	p := redeemable{campaign: ld.View.Campaign(red.Campaign)}
+	p.Look = new(shard.Look)
+	ld.E.core.ShardOf(red.ID.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, p.Look)
+	if code := p.Look.View.Code; ld.E.isTierCode(code) {
+		if d, ok := ld.View.DocumentByRef(red.Project, catalog.DocumentTier, string(code)); ok {
+			p.promotion, _ = ld.E.tiers.of(d)
 		}
 	}
 	if red.Flags&shard.RecordIsGift != 0 {
@@ -96,31 +97,31 @@ func (r *Redemption) stackedCodeOf(red *shard.Record) stackedCode {
 // isOnOrder reports whether the stacking rules already counted p as part of the order: a change
 // keeps it, or the request repeats an earlier one or continues a payment. The project's idempotency
 // rules decide about those.
-func (r *Redemption) isOnOrder(p *part) bool {
-	named := r.paid.stack.named
-	return p.was != nil || slices.Contains(named, p) && (len(named) == len(r.Parts) || p.Look.View.IsGift || r.namesCard())
+func (ev *Evaluation) isOnOrder(p *part) bool {
+	named := ev.paid.stack.named
+	return p.was != nil || slices.Contains(named, p.index) && (len(named) == len(ev.Parts) || p.Look.View.IsGift || ev.namesCard())
 }
 
 // checkUnindexedStack is the fallback while the views are behind. A first redemption on an order
 // proceeds. If the journal shows an earlier one, the caller must retry, because the stacking rules
 // cannot be checked.
-func (r *Redemption) checkUnindexedStack() error {
-	if r.validates || r.group == nil || !r.restrictsStacking() {
+func (ld *loader) checkUnindexedStack() error {
+	if ld.quote || ld.group == nil || !ld.restrictsStacking() {
 		return nil
 	}
 	var last shard.Record
-	number, state := r.orderNumber(), r.group.State
-	if state.Record(state.Paid(r.project.Ordinal, number), &last) && last.Project == r.project.Ordinal && bytes.Equal(last.OrderName(), number) {
-		return ViewError(r.C, views.ErrNotReady)
+	number, state := ld.orderNumber(), ld.group.State
+	if state.Record(state.Paid(ld.project.Ordinal, number), &last) && last.Project == ld.project.Ordinal && bytes.Equal(last.OrderName(), number) {
+		return ViewError(ld.C, views.ErrNotReady)
 	}
 	return nil
 }
 
 // restrictsStacking reports whether the project limits combinations at all. Other projects with
 // evaluation 1 redeem without reading the order.
-func (r *Redemption) restrictsStacking() bool {
-	return min(r.rules.ApplicableLimit, r.rules.ApplicablePerCategory) < wire.RedeemablesMax ||
-		len(r.rules.ExclusiveCategories) > 0 || r.E.exclusives.exist(r.View, r.project.Ordinal)
+func (ld *loader) restrictsStacking() bool {
+	return min(ld.rules.ApplicableLimit, ld.rules.ApplicablePerCategory) < wire.RedeemablesMax ||
+		len(ld.rules.ExclusiveCategories) > 0 || ld.E.exclusives.exist(ld.View, ld.project.Ordinal)
 }
 
 // exclusiveCampaigns caches whether a project has an exclusive campaign, with one entry per project.

@@ -30,9 +30,9 @@ func isUsedUp(m *catalog.Campaign, measure string, most, used int64) bool {
 }
 
 // supposeCost has a use without an order cost its budgets something, or it would pass one that is used up.
-func (r *Redemption) supposeCost(p *part, use *shard.Part) {
+func (ev *Evaluation) supposeCost(p *part, use *shard.Part) {
 	use.Order = 1
-	if d, ok := r.discountOf(p); ok {
+	if d, ok := ev.discountOf(p); ok {
 		use.Applied = leastCost(d)
 	}
 }

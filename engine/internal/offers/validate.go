@@ -17,13 +17,9 @@ import (
 // nothing and promises nothing for later: only redeeming counts, or a session, which
 // reserves what is applicable.
 func (e *Offers) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
-	r := e.NewRedemption(&c, req)
-	defer r.Release()
-	if err := r.assess(ctx); err != nil {
-		r.note(refusals.Validation, err)
-		return err
-	}
-	if err := r.fillValidation(out); err != nil || !r.partial {
+	val := e.newValidation(&c, req)
+	defer val.Release()
+	if err := val.respond(ctx, out); err != nil || !val.partial {
 		return err
 	}
 	// With PARTIAL the redeemables are those that apply. Where none does, the first of them has
@@ -43,14 +39,10 @@ func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, 
 		named.Redeemables = []wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}}
 		req = &named
 	}
-	r := e.NewRedemption(&c, req)
-	defer r.Release()
-	if err := r.assess(ctx); err != nil {
-		r.note(refusals.Validation, err)
-		return nil, err
-	}
+	val := e.newValidation(&c, req)
+	defer val.Release()
 	var whole wire.ValidationResponse
-	if err := r.fillValidation(&whole); err != nil {
+	if err := val.respond(ctx, &whole); err != nil {
 		return nil, err
 	}
 	out := &wire.VoucherValidation{Valid: whole.Valid, Code: code, TrackingID: wire.Nullable(whole.TrackingID),
@@ -59,11 +51,11 @@ func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, 
 	if out.Error != nil {
 		out.Reason = out.Error.Message
 	}
-	if v := &r.Parts[0].Look.View; v.Found && !v.Deleted && !r.Parts[0].check.Outcome.OfPIN() {
-		voucher := e.RenderVoucher(r.View, v)
+	if v := &val.ev.Parts[0].Look.View; v.Found && !v.Deleted && !val.ev.Parts[0].check.Outcome.OfPIN() {
+		voucher := e.RenderVoucher(val.View, v)
 		out.Code, out.Campaign, out.CampaignID = voucher.Code, voucher.Campaign, voucher.CampaignID
 		out.Discount, out.Gift, out.LoyaltyCard, out.Metadata = voucher.Discount, voucher.Gift, voucher.LoyaltyCard, voucher.Metadata
-		if d, ok := r.discountOf(&r.Parts[0]); ok && out.Discount != nil {
+		if d, ok := val.ev.discountOf(&val.ev.Parts[0]); ok && out.Discount != nil {
 			out.Discount = d.Shown()
 		}
 		out.StartDate, out.ExpirationDate = voucher.StartDate, voucher.ExpirationDate
@@ -71,136 +63,154 @@ func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, 
 	return out, nil
 }
 
-// assess takes the steps of a redemption up to the proposal, after leadership was
-// confirmed: what a validation says is as linearizable as a redemption. With a session it
-// goes through the log, which then has reserved what is applicable.
-func (r *Redemption) assess(ctx context.Context) error {
-	r.validates, r.Reads = true, r.req.Session == nil || r.simulated()
-	if r.req.Past {
-		return r.mayTellPast()
-	}
-	if err := r.checkSold(); err != nil {
+// validation quotes a request. With a session it also reserves the applicable codes.
+type validation struct{ *checkout }
+
+func (e *Offers) newValidation(c *core.Call, req *wire.RedeemRequest) validation {
+	val := validation{e.newCheckout(c, req)}
+	val.quote = true
+	return val
+}
+
+// respond runs the validation and renders its result.
+func (val validation) respond(ctx context.Context, out *wire.ValidationResponse) error {
+	if err := val.assess(ctx); err != nil {
+		val.note(refusals.Validation, err)
 		return err
 	}
-	if err := r.beginReading(ctx); err != nil {
-		if !r.E.core.KnowsMore(ctx, r.View) {
-			return err
-		}
-		if err := r.beginReading(ctx); err != nil {
-			return err
-		}
+	return val.fillValidation(out)
+}
+
+// assess runs the validation. Its result is linearizable, like a redemption's.
+func (val validation) assess(ctx context.Context) error {
+	val.readOnly = val.req.Session == nil || val.assume.Simulation
+	if val.req.Past {
+		return val.mayTellPast()
 	}
-	if r.Reads {
-		if err := r.prove(ctx); err != nil {
-			return err
-		}
-	} else {
-		r.reserve()
+	if err := val.checkSold(); err != nil {
+		return err
 	}
-	reply, err := r.Run(ctx)
-	r.session.until = reply.ReservedUntil
-	if err == nil && r.session.reserves() && r.session.until == 0 { // the order has all of it, for longer than that
-		r.session.until = r.Now + r.lasts()
+	err := val.begin(ctx)
+	if err != nil && val.E.core.KnowsMore(ctx, val.View) {
+		err = val.begin(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	if !val.readOnly {
+		val.reserve()
+	} else if err := val.prove(ctx); err != nil {
+		return err
+	}
+	reply, err := val.run(ctx, val)
+	val.session.until = reply.ReservedUntil
+	if err == nil && val.session.reserves() && val.session.until == 0 { // the order has already redeemed it all
+		val.session.until = val.Now + val.ev.lasts()
 	}
 	return err
 }
 
-// BeginReading is begin for who only asks: no key, and a customer who does not
-// exist is a stranger. Who reserves needs the role of who redeems.
-func (r *Redemption) beginReading(ctx context.Context) error {
+// begin resolves the codes and the customer. Reserving requires the right to redeem.
+func (val validation) begin(ctx context.Context) error {
 	role := core.RoleUser
-	if r.Reads {
+	if val.readOnly {
 		role = core.RoleViewer
 	}
-	if err := r.E.core.MayEvaluate(ctx, r.C, role); err != nil {
+	if err := val.resolve(ctx, role); err != nil {
 		return err
 	}
-	if len(r.req.Redeemables) == 0 {
-		return core.NamesNothing(r.C)
-	}
-	r.View = r.E.core.Catalog.View()
-	if err := core.StillAllowed(r.C, r.View); err != nil {
+	if err := val.findCustomer(); err != nil {
 		return err
 	}
-	r.project = ProjectOf(r.C, r.View)
-	if err := r.findCodes(); err != nil {
-		return err
+	val.readOrder()
+	val.prepareQueries()
+	return val.checkKept()
+}
+
+// Attempt loads and evaluates the request once.
+func (val validation) Attempt(ctx context.Context) (Action, error) {
+	if err := val.load(ctx); err != nil {
+		return 0, err
 	}
-	if err := r.findCustomer(); err != nil {
-		return err
+	if err := val.loadEarlierRedemptions(ctx); err != nil {
+		return 0, err
 	}
-	r.readOrder()
-	r.prepareQueries()
-	return r.checkKept()
+	if err := val.checkLoaded(ctx); err != nil {
+		return 0, err
+	}
+	if err := reloadIf(val.checkPINs(ctx)); err != nil {
+		return 0, err
+	}
+	return val.quoteInput(ctx)
 }
 
 // fillValidation renders the verdict on each code, in the order in which they are applied.
-func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
-	check, worst := r.refused()
-	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: r.trackingID(), AsOf: wire.Time(r.Now), StackingRules: r.rules}
-	s := r.steps()
+func (val validation) fillValidation(out *wire.ValidationResponse) error {
+	check, worst := val.ev.refused()
+	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules}
+	s := val.ev.steps()
 	applied, failed := 0, false
-	for _, p := range r.sorted {
+	for _, p := range val.ev.sorted {
 		switch {
 		case p.check.Refuses && p.skip == "" || p == worst:
 			why := &p.check
 			if !why.Refuses {
 				why = check
 			}
-			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.asked.ID, r.told(p, r.noted(p, r.refusalOf(p, why)))).Of(p.object()))
-			failed = !r.partial
+			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.asked.ID, val.ev.told(p, val.noted(p, val.ev.refusalOf(p, why)))).Of(p.object()))
+			failed = !val.partial
 		case p.skip != "":
-			out.Redeemables = append(out.Redeemables, r.E.Skipped(r.C, p.asked.ID, p.skip, p.object()))
+			out.Redeemables = append(out.Redeemables, val.E.Skipped(val.C, p.asked.ID, p.skip, p.object()))
 		case failed:
-			out.Redeemables = append(out.Redeemables, r.E.Skipped(r.C, p.asked.ID, wire.SkipAfterRefusal, p.object()))
+			out.Redeemables = append(out.Redeemables, val.E.Skipped(val.C, p.asked.ID, wire.SkipAfterRefusal, p.object()))
 		default:
 			applied++
 			order, err := s.after(applied)
 			if err != nil {
-				return core.AsWire(r.C, err)
+				return core.AsWire(val.C, err)
 			}
-			r.nameKnown(order)
+			val.nameKnown(order)
 			verdict := wire.RedeemableResult{Status: wire.Applicable, ID: p.asked.ID,
-				Object: p.object(), Order: order, Result: r.offer(p), Metadata: r.metadataShown(p)}
-			if r.lacksShipping(p, &s.Steps[applied-1]) {
+				Object: p.object(), Order: order, Result: val.ev.offer(p), Metadata: val.ev.metadataShown(p)}
+			if val.ev.lacksShipping(p, &s.Steps[applied-1]) {
 				verdict.Notice = noShippingLine
-			} else if r.leavesParcel(p) {
+			} else if val.ev.leavesParcel(p) {
 				verdict.Notice = parcelCharged
 			}
-			verdict.ApplicableTo, verdict.InapplicableTo = r.targetsOf(p, &s.Steps[applied-1])
+			verdict.ApplicableTo, verdict.InapplicableTo = val.ev.targetsOf(p, &s.Steps[applied-1])
 			out.Redeemables = append(out.Redeemables, verdict)
 		}
 	}
-	out.Redeemables = inRequest(out.Redeemables, r.sorted)
-	ListLeftOut(out, r.project, r.partial)
+	out.Redeemables = inRequest(out.Redeemables, val.ev.sorted)
+	ListLeftOut(out, val.project, val.partial)
 	if check != nil {
 		return nil
 	}
-	if r.session.until != 0 {
-		out.Session = r.session.ask.Granted(r.session.key, r.lasts(), wire.Time(r.session.until))
+	if val.session.until != 0 {
+		out.Session = val.session.ask.Granted(val.session.key, val.ev.lasts(), wire.Time(val.session.until))
 	}
 	var err error
 	if out.Order, err = s.Whole(); err != nil {
-		return core.AsWire(r.C, err)
+		return core.AsWire(val.C, err)
 	}
-	r.nameKnown(out.Order)
+	val.nameKnown(out.Order)
 	return nil
 }
 
 // metadataShown are those of an applicable code, with the shapes of Voucherify and for who may read codes. They may
 // say who has it.
-func (r *Redemption) metadataShown(p *part) wire.Raw {
-	c := &r.C.Caller
-	if !DefaultsOf(r.project).TheirShapes || p.object() != wire.ObjectVoucher || core.AsShopper(r.C) != nil || !c.May(staff.Codes, staff.Read) || !c.May(staff.Customers, staff.Read) {
+func (ev *Evaluation) metadataShown(p *part) wire.Raw {
+	c := &ev.C.Caller
+	if !DefaultsOf(ev.project).TheirShapes || p.object() != wire.ObjectVoucher || core.AsShopper(ev.C) != nil || !c.May(staff.Codes, staff.Read) || !c.May(staff.Customers, staff.Read) {
 		return nil
 	}
 	return MetadataOr(p.Look.View.Metadata)
 }
 
 // nameKnown names the customer in an order of a validation, with the shapes of Voucherify.
-func (r *Redemption) nameKnown(order *wire.OrderCalculated) {
-	if order != nil && DefaultsOf(r.project).TheirShapes && r.customer.ID != (coupon.ID{}) && r.customer.Create == nil && core.AsShopper(r.C) == nil {
-		r.E.nameCustomer(order, r.customer.ID)
+func (in *input) nameKnown(order *wire.OrderCalculated) {
+	if order != nil && DefaultsOf(in.project).TheirShapes && in.customer.ID != (coupon.ID{}) && in.customer.Create == nil && core.AsShopper(in.C) == nil {
+		in.E.nameCustomer(order, in.customer.ID)
 	}
 }
 
@@ -215,39 +225,39 @@ func ListLeftOut(out *wire.ValidationResponse, p *catalog.Project, partial bool)
 
 // trackingID is that of the request. With the shapes of Voucherify a customer has one, too: the name that the request
 // has for her. Not where it is the key of redemptions: clients send it back, and she could redeem once.
-func (r *Redemption) trackingID() string {
-	said := r.req.Customer
-	if r.req.TrackingID != "" || said == nil || !DefaultsOf(r.project).TheirShapes || r.project.IdempotencySource == core.SourceTracking {
-		return r.req.TrackingID
+func (in *input) trackingID() string {
+	said := in.req.Customer
+	if in.req.TrackingID != "" || said == nil || !DefaultsOf(in.project).TheirShapes || in.project.IdempotencySource == core.SourceTracking {
+		return in.req.TrackingID
 	}
 	return cmp.Or(said.SourceID, said.ID)
 }
 
 // noted notes a refusal as one of a code, unless nothing was really asked.
-func (r *Redemption) noted(p *part, why *wire.Error) *wire.Error {
-	if !r.simulated() && !r.asksOn(why) {
-		r.blamed = p
-		r.note(refusals.Validation, why)
+func (val validation) noted(p *part, why *wire.Error) *wire.Error {
+	if !val.assume.Simulation && !val.asksOn(why) {
+		val.blamed = p
+		val.note(refusals.Validation, why)
 	}
 	return why
 }
 
 // steps is the order as it was evaluated.
-func (r *Redemption) steps() *orderSteps {
-	s := &orderSteps{has: r.cart.has && r.priced == coupon.OK, Order: r.cart.order, Steps: r.ownSteps(), before: r.takenBefore()}
-	for i, p := range r.chosen {
+func (ev *Evaluation) steps() *orderSteps {
+	s := &orderSteps{has: ev.cart.has && ev.priced == coupon.OK, Order: ev.cart.order, Steps: ev.ownSteps(), before: ev.takenBefore()}
+	for i, p := range ev.chosen {
 		if p.Look.View.IsGift {
 			s.pays |= 1 << i
 		}
 	}
-	if asked := r.order; asked != nil {
-		s.items, s.head = asked.Items, r.cart.headOf(asked)
+	if asked := ev.order; asked != nil {
+		s.items, s.head = asked.Items, ev.cart.headOf(asked)
 	}
 	return s
 }
 
 // offer is what an applicable code gives.
-func (r *Redemption) offer(p *part) wire.ResultDetails {
+func (ev *Evaluation) offer(p *part) wire.ResultDetails {
 	v := &p.Look.View
 	if v.IsGift {
 		gift := &wire.GiftOffer{Credits: min(p.use.Gift, v.Balance-v.ReservedBalance), Balance: wire.Some(v.Balance)}
@@ -260,7 +270,7 @@ func (r *Redemption) offer(p *part) wire.ResultDetails {
 		}
 		return wire.ResultDetails{Gift: gift}
 	}
-	if d, ok := r.discountOf(p); ok {
+	if d, ok := ev.discountOf(p); ok {
 		return wire.ResultDetails{Discount: d.Shown()}
 	}
 	return wire.ResultDetails{}

@@ -14,28 +14,28 @@ import (
 
 // RefusalOfAnyOrder is why a till would refuse her code whatever she buys; nil if it would not. What lasts is told
 // before what passes: she would come back on Monday with a code that is used up.
-func (r *Redemption) RefusalOfAnyOrder() *wire.Error {
-	p := &r.Parts[0]
+func (ev *Evaluation) RefusalOfAnyOrder() *wire.Error {
+	p := &ev.Parts[0]
 	found := p.facts.Evaluated
 	if found != coupon.VoucherNotActiveNow && found != coupon.RedemptionRules && !aboutOrder(found) {
-		return r.refusalWith(p, found)
+		return ev.refusalWith(p, found)
 	}
 	lasting := coupon.OK
 	if p.broken.refusal == coupon.CustomerRules {
 		lasting = coupon.CustomerRules
 	}
 	// Without a rule, RedemptionRules asks for what a checkout says: what points are spent on, or her device.
-	if refusal := r.refusalWith(p, lasting); refusal != nil || found == coupon.RedemptionRules && p.broken.refusal == coupon.OK {
+	if refusal := ev.refusalWith(p, lasting); refusal != nil || found == coupon.RedemptionRules && p.broken.refusal == coupon.OK {
 		return refusal
 	}
-	return r.refusalWith(p, found)
+	return ev.refusalWith(p, found)
 }
 
 // refusalWith asks the checks of the shard about the smallest use: one that costs nothing fits into a budget that is spent.
-func (r *Redemption) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error {
+func (ev *Evaluation) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error {
 	facts, least := p.facts, p.use
 	facts.Evaluated = evaluated
-	if r.supposeCost(p, &least); p.Look.View.IsGift {
+	if ev.supposeCost(p, &least); p.Look.View.IsGift {
 		least.Gift = 1
 	} else {
 		least.Applied = max(least.Applied, 1) // points pay, too
@@ -43,20 +43,20 @@ func (r *Redemption) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error 
 	if p.check, p.take = shard.ExaminePart(&p.Look.View, &facts, &least, p.found, nil); !p.check.Refuses {
 		return nil
 	}
-	return r.refusalOf(p, &p.check)
+	return ev.refusalOf(p, &p.check)
 }
 
 // UnmetForShopper is what stands behind a refusal of the offer, where rules or limits do. It is all of that: a refusal tells the
 // first, which may be one that an order would mend.
-func (r *Redemption) UnmetForShopper(refusal *wire.Error) *[]wire.UnmetCondition {
-	if all := r.unmet(refusal); len(all) > 0 {
+func (ev *Evaluation) UnmetForShopper(refusal *wire.Error) *[]wire.UnmetCondition {
+	if all := ev.unmet(refusal); len(all) > 0 {
 		return &all
 	}
 	return nil
 }
 
-func (r *Redemption) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
-	p := &r.Parts[0]
+func (ev *Evaluation) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
+	p := &ev.Parts[0]
 	if refusal == nil || refusal.Key == wire.KeyLockedBySession {
 		return nil
 	}
@@ -69,10 +69,10 @@ func (r *Redemption) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
 	} else if o := p.check.Outcome; !early && o != coupon.VoucherNotActiveNow && o != coupon.RedemptionRules && o != coupon.CustomerRules && !aboutOrder(o) {
 		return nil
 	}
-	for q, rules := range r.readableRules(p) {
+	for q, rules := range ev.readableRules(p) {
 		all = append(all, rules.Unmet(q)...)
 	}
-	for _, spent := range r.spentForGood(p) {
+	for _, spent := range ev.spentForGood(p) {
 		if !slices.ContainsFunc(all, func(u wire.UnmetCondition) bool { return u.Kind == spent.Kind && u.LimitPeriod == "" }) {
 			all = append(all, spent)
 		}
@@ -83,11 +83,11 @@ func (r *Redemption) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
 	for i := range all {
 		switch one := &all[i]; {
 		case one.LimitPeriod != "":
-			within, _ := promo.Period(one.LimitPeriod).At(r.Now, r.zoneOf(p)) // a limit has no other period
-			at, _ := r.opensByRules(p, within.Until)
+			within, _ := promo.Period(one.LimitPeriod).At(ev.Now, ev.zoneOf(p.campaign)) // a limit has no other period
+			at, _ := ev.opensByRules(p, within.Until)
 			one.Until = wire.Time(at)
 		case one.Kind == wire.UnmetTime:
-			at, never := r.opensByRules(p, r.Now)
+			at, never := ev.opensByRules(p, ev.Now)
 			if one.Until = wire.Time(at); never {
 				one.Kind = wire.UnmetEnded
 			}
@@ -97,11 +97,11 @@ func (r *Redemption) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
 }
 
 // readableRules are the validation rules of a code, each with the request that it is asked.
-func (r *Redemption) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *promo.Rules] {
+func (ev *Evaluation) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *promo.Rules] {
 	return func(yield func(*promo.RuleRequest, *promo.Rules) bool) {
 		for i := range p.rules {
 			if one := &p.rules[i]; one.rules != nil {
-				if q := r.ruleRequest(p, one); !yield(&q, one.rules) {
+				if q := ev.ruleRequest(p, one); !yield(&q, one.rules) {
 					return
 				}
 			}
@@ -110,26 +110,26 @@ func (r *Redemption) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *promo
 }
 
 // asksMore reports a rule of which her page has no words. The end that a rule sets is not shown as that of a loyalty card.
-func (r *Redemption) asksMore(p *part) bool {
-	for q, rules := range r.readableRules(p) {
+func (ev *Evaluation) asksMore(p *part) bool {
+	for q, rules := range ev.readableRules(p) {
 		if rules.AsksMore(q) {
 			return true
 		}
 	}
-	return p.Look.View.InPoints() && r.EndForShopper(0) != 0
+	return p.Look.View.InPoints() && ev.EndForShopper(0) != 0
 }
 
 // opensByRules is nextOpen with the times that rules name.
-func (r *Redemption) opensByRules(p *part, from int64) (at int64, never bool) {
+func (ev *Evaluation) opensByRules(p *part, from int64) (at int64, never bool) {
 	for range opensStepsMax {
 		if from >= min(p.facts.CampaignUntil, p.Look.View.Until) {
 			return 0, true
 		}
-		if at, never = r.nextOpen(p, from); at == 0 {
+		if at, never = ev.nextOpen(p, from); at == 0 {
 			return 0, never
 		}
 		from = at
-		for q, rules := range r.readableRules(p) {
+		for q, rules := range ev.readableRules(p) {
 			from = max(from, rules.NotBefore(at, q.Zone))
 		}
 		if from == at {
@@ -140,31 +140,31 @@ func (r *Redemption) opensByRules(p *part, from int64) (at int64, never bool) {
 }
 
 // TimesForShopper are the days and hours of the offer; nil where it is open at all of them.
-func (r *Redemption) TimesForShopper() *wire.WalletTimes {
-	p := &r.Parts[0]
-	out := &wire.WalletTimes{TimeZone: r.zoneOf(p).String()}
+func (ev *Evaluation) TimesForShopper() *wire.WalletTimes {
+	p := &ev.Parts[0]
+	out := &wire.WalletTimes{TimeZone: ev.zoneOf(p.campaign).String()}
 	if p.campaign != nil && len(p.campaign.Schedule) > 0 {
 		out.Schedules = append(out.Schedules, ScheduleShown(p.campaign.Schedule))
 	}
 	if p.terms != nil && p.terms.schedule != nil {
 		out.Schedules = append(out.Schedules, ScheduleShown(p.terms.Schedule))
 	}
-	for q, rules := range r.readableRules(p) {
+	for q, rules := range ev.readableRules(p) {
 		named, _ := rules.Times(q.Zone)
 		out.Schedules = append(out.Schedules, named...)
 	}
 	if len(out.Schedules) == 0 {
 		return nil
 	}
-	if at, _ := r.opensByRules(p, r.Now); at > r.Now {
+	if at, _ := ev.opensByRules(p, ev.Now); at > ev.Now {
 		out.OpensAt = wire.Time(at)
 	}
 	return out
 }
 
 // EndForShopper is an end of the offer, or the earlier one that a rule on the date sets. 0 is none.
-func (r *Redemption) EndForShopper(end wire.Time) wire.Time {
-	for q, rules := range r.readableRules(&r.Parts[0]) {
+func (ev *Evaluation) EndForShopper(end wire.Time) wire.Time {
+	for q, rules := range ev.readableRules(&ev.Parts[0]) {
 		if _, until := rules.Times(q.Zone); until != coupon.ForEver && (end == 0 || wire.Time(until) < end) {
 			end = wire.Time(until)
 		}
@@ -173,8 +173,8 @@ func (r *Redemption) EndForShopper(end wire.Time) wire.Time {
 }
 
 // UsesLeft is how often the customer can still use the code, by the limits of her own that do not begin again.
-func (r *Redemption) UsesLeft() (left wire.Opt[int64]) {
-	p := &r.Parts[0]
+func (ev *Evaluation) UsesLeft() (left wire.Opt[int64]) {
+	p := &ev.Parts[0]
 	within := func(most, used int64) { left = wire.Some(max(0, min(most-used, left.Or(most)))) }
 	v := &p.Look.View
 	if v.Limit != shard.Unlimited {

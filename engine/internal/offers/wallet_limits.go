@@ -9,7 +9,7 @@ import (
 // What a customer's own page says of limits before they are reached.
 
 // limitsForShopper are the limits of a code's campaign and of its rules. untold: one more cannot be put into words.
-func (r *Redemption) limitsForShopper(p *part) (all []wire.TermsLimit, untold bool) {
+func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, untold bool) {
 	v := &p.Look.View
 	add := func(l wire.TermsLimit) {
 		switch {
@@ -62,8 +62,8 @@ func (p *part) limitForShopper(at int, most int64) wire.TermsLimit {
 }
 
 // spentForGood are the limits that are reached and do not begin again. A refusal for something that passes would hide them.
-func (r *Redemption) spentForGood(p *part) (all []wire.UnmetCondition) {
-	limits, _ := r.limitsForShopper(p)
+func (ev *Evaluation) spentForGood(p *part) (all []wire.UnmetCondition) {
+	limits, _ := ev.limitsForShopper(p)
 	for _, l := range limits {
 		if l.Period == "" && l.Left.Set && l.Left.Value == 0 {
 			all = append(all, wire.UnmetCondition{Kind: wire.UnmetLimit, LimitScope: l.Scope})

@@ -21,16 +21,15 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 	if err != nil {
 		return nil, err
 	}
-	r := e.offers.NewRedemption(call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}})
-	defer r.Release()
-	if err := r.BeginOffers(ctx); err != nil {
+	r, err := e.offers.NewQualifier(ctx, call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}}, offers.Assumptions{AnyOrder: true})
+	if err != nil {
 		return nil, err
 	}
+	defer r.Release()
 	if err := e.offers.AwaitViews(ctx); err != nil { // what she has just claimed is there
 		return nil, offers.ViewError(&c, err)
 	}
-	q := &offers.Qualification{Redemption: r, Scenario: offers.Scenario{Wallet: true, Campaigns: true, LeavesOrder: true}}
-	r.AnyOrder = true
+	q := &offers.Qualification{Qualifier: r, Scenario: offers.Scenario{Wallet: true, Campaigns: true, LeavesOrder: true}}
 	all, err := q.Candidates(new(wire.QualificationOptions))
 	if err != nil {
 		return nil, err
@@ -43,20 +42,16 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 		if !isCode && (one.Object() != wire.ObjectCampaign || has[one.Campaign]) {
 			continue
 		}
-		fits, err := r.Try(ctx, one)
+		ev, err := r.Try(ctx, one)
 		if err != nil {
 			return nil, err
 		}
 		if !isCode {
-			var refusal *wire.Error
-			if !fits {
-				refusal = r.Refusal()
-			}
-			out.Offers = append(out.Offers, walletOffer(q, one, refusal))
+			out.Offers = append(out.Offers, walletOffer(ev, one, ev.Refusal()))
 			continue
 		}
 		has[one.Campaign] = one.Campaign != 0
-		code, err := e.walletCode(ctx, q, one)
+		code, err := e.walletCode(ctx, ev, one)
 		if err != nil {
 			return nil, err
 		}
@@ -69,7 +64,7 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 }
 
 // tellOfRewards lets her read all that a code would say before she spends points on it.
-func tellOfRewards(ctx context.Context, r *offers.Redemption, program *wire.WalletProgram) error {
+func tellOfRewards(ctx context.Context, r offers.Qualifier, program *wire.WalletProgram) error {
 	for i := 0; program != nil && i < len(program.Rewards); i++ {
 		out := &program.Rewards[i]
 		c, ok := r.View.CampaignByRef(r.C.Caller.Project, out.CampaignID)
@@ -80,44 +75,45 @@ func tellOfRewards(ctx context.Context, r *offers.Redemption, program *wire.Wall
 		if c.Voucher.Type != wire.VoucherDiscount && c.Voucher.Type != wire.VoucherGift { // a loyalty card collects, whatever a rule says
 			continue
 		}
-		if err := r.TryCampaign(ctx, c); err != nil {
+		ev, err := r.TryCampaign(ctx, c)
+		if err != nil {
 			return err
 		}
-		out.Voucher, out.Refusal = r.E.RenderCampaignVoucher(c), r.RefusalOfAnyOrder()
+		out.Voucher, out.Refusal = r.E.RenderCampaignVoucher(c), ev.RefusalOfAnyOrder()
 		out.Voucher.CodeConfig = nil // it would help her to guess codes
-		out.Terms, out.Times, out.Unmet = r.TermsForShopper(), r.TimesForShopper(), r.UnmetForShopper(out.Refusal)
-		out.ExpirationDate = r.EndForShopper(out.ExpirationDate)
+		out.Terms, out.Times, out.Unmet = ev.TermsForShopper(), ev.TimesForShopper(), ev.UnmetForShopper(out.Refusal)
+		out.ExpirationDate = ev.EndForShopper(out.ExpirationDate)
 	}
 	return nil
 }
 
-func walletOffer(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {
-	c := q.View.Campaign(o.Campaign)
-	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: q.E.RenderCampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: q.EndForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: offers.DisplayName(q.C, c), Terms: q.TermsForShopper(),
-		ActivityDurationAfterPublishing: c.PublishedFor, Times: q.TimesForShopper(), Unmet: q.UnmetForShopper(refusal)}
+func walletOffer(ev *offers.Evaluation, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {
+	c := ev.View.Campaign(o.Campaign)
+	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: ev.E.RenderCampaignVoucher(c),
+		StartDate: wire.Time(c.Start), ExpirationDate: ev.EndForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: offers.DisplayName(ev.C, c), Terms: ev.TermsForShopper(),
+		ActivityDurationAfterPublishing: c.PublishedFor, Times: ev.TimesForShopper(), Unmet: ev.UnmetForShopper(refusal)}
 }
 
-func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *offers.Offer) (out wire.WalletCode, err error) {
+func (e *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offers.Offer) (out wire.WalletCode, err error) {
 	var l shard.Look
 	o.Ref.Look(&l)
-	out = wire.WalletCode{Voucher: q.E.RenderVoucher(q.View, &l.View), Refusal: q.RefusalOfAnyOrder(), Terms: q.TermsForShopper(), Times: q.TimesForShopper()}
-	out.Unmet, out.UsesLeft, out.ReservedUntil = q.UnmetForShopper(out.Refusal), q.UsesLeft(), wire.Time(e.offers.ReservedUntil(&l.View))
-	if c := q.View.Campaign(o.Campaign); c != nil {
-		out.Description, out.DisplayName = c.Description, offers.DisplayName(q.C, c)
+	out = wire.WalletCode{Voucher: ev.E.RenderVoucher(ev.View, &l.View), Refusal: ev.RefusalOfAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
+	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(e.offers.ReservedUntil(&l.View))
+	if c := ev.View.Campaign(o.Campaign); c != nil {
+		out.Description, out.DisplayName = c.Description, offers.DisplayName(ev.C, c)
 		withinCampaign(out.Voucher, c)
 	}
 	if l.View.InPoints() {
-		out.TimeZone = e.offers.ZoneOfCode(q.View, &l.View).String()
+		out.TimeZone = e.offers.ZoneOfCode(ev.View, &l.View).String()
 		var pending []wire.WalletPending
 		l.View.EachPending(func(p shard.Pending) {
 			pending = append(pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
 			out.Pending = &pending
 		})
-		out.Program, err = e.Program(ctx, q.C, &l.View)
+		out.Program, err = e.Program(ctx, ev.C, &l.View)
 	} else { // a loyalty card goes on collecting, whatever a rule says
-		out.Voucher.ExpirationDate = q.EndForShopper(out.Voucher.ExpirationDate)
-		out.ReplacedBy, err = e.replacedBy(ctx, q.C, out.Voucher)
+		out.Voucher.ExpirationDate = ev.EndForShopper(out.Voucher.ExpirationDate)
+		out.ReplacedBy, err = e.replacedBy(ctx, ev.C, out.Voucher)
 	}
 	if err != nil {
 		return out, err
@@ -125,11 +121,11 @@ func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *off
 	text := string(l.View.Code)
 	drawn, err := codeimage.QR(text)
 	if err != nil {
-		return out, core.AsWire(q.C, err)
+		return out, core.AsWire(ev.C, err)
 	}
 	if out.QR = string(drawn.SVG()); codeimage.HasBarcode(text) {
 		if drawn, err = codeimage.Barcode(text); err != nil {
-			return out, core.AsWire(q.C, err)
+			return out, core.AsWire(ev.C, err)
 		}
 		out.Barcode = string(drawn.SVG())
 	}

@@ -21,18 +21,14 @@ func (e *People) PublicValidate(ctx context.Context, c core.Call, s Shopper, req
 		return err
 	}
 	if len(rest) == len(req.Redeemables) {
-		r := e.offers.NewRedemption(call, req)
-		defer r.Release()
-		return r.ValidatePublic(ctx, out)
+		return e.offers.ValidatePublic(ctx, call, req, out)
 	}
 	partial := offers.IsPartial(req, &alone[0].Rules)
 	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(e.core.Clock.UnixMilli()), StackingRules: alone[0].Rules}
 	if partial && len(rest) > 0 {
 		some := *req
 		some.Redeemables = rest
-		r := e.offers.NewRedemption(call, &some)
-		defer r.Release()
-		if err := r.ValidatePublic(ctx, out); err != nil {
+		if err := e.offers.ValidatePublic(ctx, call, &some, out); err != nil {
 			return err
 		}
 	}

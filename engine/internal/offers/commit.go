@@ -1,0 +1,103 @@
+package offers
+
+import (
+	"context"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// propose commits op's command and waits until it is durable and applied.
+func (co *checkout) propose(ctx context.Context, op operation) (shard.Reply, error) {
+	cmd, err := co.prepare(ctx, op)
+	if err != nil {
+		return shard.Reply{}, err
+	}
+	reply, err := co.E.core.Propose(ctx, co.group, cmd)
+	return reply, co.endCommit(err)
+}
+
+// prepare performs the writes that op's command depends on, and encodes the command.
+func (co *checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
+	if err := co.E.core.MayChange(co.C); err != nil {
+		return nil, err
+	}
+	if err := co.notePaying(ctx); err != nil {
+		return nil, err
+	}
+	if err := co.shareOrder(ctx); err != nil {
+		return nil, err
+	}
+	if err := co.bringPoints(ctx); err != nil {
+		return nil, err
+	}
+	if err := co.E.SettleCustomer(ctx, co.C, &co.customer, co.group); err != nil {
+		return nil, err
+	}
+	cmd, err := op.Command()
+	co.proposed = time.Now()
+	return cmd, err
+}
+
+// endCommit records the duration of a commit and converts its error.
+func (co *checkout) endCommit(err error) error {
+	co.committing += time.Since(co.proposed)
+	if err != nil {
+		co.buf.command = nil // the log may still reference it
+		return core.Replication(co.C, err)
+	}
+	return nil
+}
+
+// settle interprets the shard's reply. If done is false, the request needs another attempt.
+func (co *checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, err error) {
+	switch reply.Outcome {
+	case coupon.OK:
+		if reply.Replayed {
+			return co.replayed(reply)
+		}
+		return true, nil
+	case coupon.Stale:
+		if err := co.E.core.CatLog.WaitApplied(ctx, reply.CatalogIndex); err != nil {
+			return true, core.Replication(co.C, err)
+		}
+		return false, nil
+	case coupon.Reevaluate, coupon.LookAgain:
+		return false, nil
+	case coupon.TooLate:
+		return true, core.Fail(co.C, wire.KeyUnavailable, "The command waited too long in the queue")
+	}
+	return co.settleDecline(reply)
+}
+
+// settleDecline records in the evaluation why the shard declined the command.
+func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
+	if co.ev == nil {
+		co.setEvaluation(evaluate(&co.input)) // it was released for the duration of the commit
+	}
+	ev := co.ev
+	check := shard.Check{Outcome: reply.Outcome, Scope: reply.Scope, Refuses: true}
+	switch {
+	case ofRequest(reply.Outcome):
+		return true, ev.refusalOfCode(&ev.Parts[0], &check)
+	case co.partial || !ev.Applies():
+		return false, nil // the next attempt sees the cause, and omits the code or declines
+	case reply.Scope == shard.ScopeSessions:
+		ev.full = &check
+		return true, nil
+	}
+	p := ev.proposedAt(reply.Part)
+	if p.ofRule(reply.Take) {
+		return false, nil // another branch of the rule may still allow the code
+	}
+	p.check, p.take = check, reply.Take
+	return true, nil
+}
+
+// ofRequest reports a refusal that is not about one of the codes: everything else is.
+func ofRequest(o coupon.Outcome) bool {
+	return o == coupon.KeyConflict || o == coupon.CapacityExceeded || o.Internal()
+}

@@ -1,0 +1,59 @@
+package offers
+
+import (
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// input is everything that the evaluator reads. The loader fills it for each attempt.
+type input struct {
+	E      *Offers // for the caches of decoded catalog objects
+	C      *core.Call
+	req    *wire.RedeemRequest
+	assume Assumptions
+	// quote prices the request without charging for it. Codes that its order has already redeemed
+	// are priced again instead of being treated as earlier payments.
+	quote bool
+
+	View    catalog.View
+	project *catalog.Project
+	rules   *wire.StackingRules
+	partial bool  // declined codes are omitted instead of failing the request
+	Now     int64 // Unix milliseconds
+
+	Codes   []redeemable // in request order
+	stacked coupon.Hash  // of the request's first promotion stack, if any
+
+	customer CustomerRef
+	profile  *profileCache // decrypted when a rule first needs it
+	earlier  earlier       // the customer's order history
+	session  session
+	open     int64 // the customer's other reservations
+
+	orderBytes int          // size of the request's order as JSON
+	known      knownOrder   // the stored order
+	paid       paidBefore   // earlier redemptions on the order
+	cancelled  bool         // the stored order is cancelled
+	replaces   *replacement // the redemptions that an order change replaces, or nil
+}
+
+// Assumptions replace facts that a hypothetical request does not have. Real redemptions use the
+// zero value.
+type Assumptions struct {
+	AnyOrder    bool              // conditions on the order are met
+	AnyCustomer bool              // conditions on the customer are met
+	AnyChannel  bool              // conditions on the store, device and API key are met
+	Simulation  bool              // draft campaigns are active, and declines are not logged
+	Campaign    *catalog.Campaign // replaces the stored campaign with the same ordinal
+	FirstOrder  wire.Opt[bool]    // whether this is the customer's first order
+}
+
+// simulatedFor is the instant for which a dry run is to decide, 0 for the present. A day is its beginning.
+func (in *input) simulatedFor() int64 {
+	if !in.req.Now.IsDay() {
+		return int64(in.req.Now)
+	}
+	return int64(in.req.Now.In(in.E.QueryZone(in.C), false))
+}

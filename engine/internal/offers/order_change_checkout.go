@@ -1,0 +1,125 @@
+package offers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// changeCheckout redeems the codes of a changed order in place of its current redemptions.
+type changeCheckout struct{ *checkout }
+
+// newCheckout builds the redemption request for the changed order. The caller must release it.
+func (x *replacement) newCheckout(e *Offers, c *core.Call) (changeCheckout, error) {
+	req := &wire.RedeemRequest{Order: x.now, Redeemables: x.redeemables(e), Session: x.req.Session, TrackingID: x.req.TrackingID, Metadata: x.req.Metadata, Sold: x.req.Sold}
+	if who := x.customer(e); who != (coupon.ID{}) {
+		req.Customer = &wire.Customer{ID: e.CustomerID(who)}
+	}
+	for i := range req.Redeemables {
+		if req.Redeemables[i].Reward != (wire.RewardUse{}) {
+			return changeCheckout{}, core.Field(c, wire.KeyNotSupported, fmt.Sprintf("redeemables[%d].reward", i), "Points are spent in a separate redemption, which an order change does not affect")
+		}
+	}
+	ch := changeCheckout{e.newCheckout(c, req)}
+	ch.replaces, ch.id, ch.readOnly = x, x.id, x.req.Dry
+	ch.Confirmed, ch.known.held = true, true // by beginReplacement
+	if err := ch.begin(); err != nil {
+		ch.Release()
+		return changeCheckout{}, err
+	}
+	return ch, nil
+}
+
+func (ch changeCheckout) begin() error {
+	ch.useView(ch.E.core.Catalog.View())
+	if err := ch.checkSold(); err != nil {
+		return err
+	}
+	if err := ch.findCodes(); err != nil {
+		return err
+	}
+	if ch.group != nil && ch.group != ch.replaces.g {
+		return core.Field(ch.C, wire.KeyNotSupported, "redeemables", "is on a different shard than the order's redemptions; stacking across shards is not supported")
+	}
+	ch.group = ch.replaces.g
+	if err := ch.findCustomer(); err != nil {
+		return err
+	}
+	ch.readOrder()
+	ch.prepareQueries()
+	return errors.Join(ch.checkSchemas(), ch.checkKept())
+}
+
+// evaluateOrder prices the changed order. A decline is returned as an error.
+func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
+	if len(ch.Codes) == 0 {
+		ch.Now = max(ch.E.core.Clock.UnixMilli(), ch.group.State.Now())
+		ch.setEvaluation(newEvaluation(&ch.input))
+		if outcome := ch.ev.price(); outcome != coupon.OK {
+			return core.Refused(ch.C, outcome, "")
+		}
+		return nil
+	}
+	reply, done, err := ch.decide(ctx, ch)
+	if !done && len(ch.ev.chosen) == 0 && ch.replaces.sale == nil { // every code of an offline sale is over its limit
+		return ch.replaces.composeSale(ch.E, ch.C)
+	}
+	return ch.declineError(&reply, err)
+}
+
+// Attempt loads and evaluates the codes once, without the order's current usage.
+func (ch changeCheckout) Attempt(ctx context.Context) (Action, error) {
+	if err := ch.load(ctx); err != nil {
+		return 0, err
+	}
+	if err := ch.checkLoaded(ctx); err != nil {
+		return 0, err
+	}
+	if err := reloadIf(ch.checkPINs(ctx)); err != nil {
+		return 0, err
+	}
+	ch.leaveReplaced()
+	if err := ch.evaluateInput(ctx); err != nil {
+		return 0, err
+	}
+	return ch.conclude(ctx)
+}
+
+// Command encodes the rollback of the old redemptions and the new ones as a single command.
+func (ch changeCheckout) Command() ([]byte, error) {
+	x := ch.replaces
+	q, err := ch.commandBody()
+	if err != nil {
+		return nil, err
+	}
+	h := ch.commandHeader(q)
+	h.Kind, h.Seen = shard.KindReplace, x.seen
+	h.Flags |= x.guard
+	if x.order.IsNumbered() {
+		h.Flags |= shard.FlagOrder // indexes the result by order
+	}
+	body, err := x.command(ch.C, q)
+	if err != nil {
+		return nil, err
+	}
+	return ch.setCommand(shard.AppendReplace(shard.AppendHeader(ch.buf.command[:0], &h), body))
+}
+
+// command is the body of the command, around the order that redeems.
+func (x *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
+	out := &shard.Replace{Order: *q, BackUntil: x.until, Sale: x.sale, SaleSlot: x.slot}
+	for i := range x.was {
+		one := shard.Rollback{Redemption: x.was[i].rec.ID, Project: x.p.Ordinal, Amount: shard.RollbackAll,
+			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
+		if err := lookBack(x.g, &one); err != nil {
+			return nil, HistoryError(c, err)
+		}
+		out.Was = append(out.Was, one)
+	}
+	return out, nil
+}

@@ -1,0 +1,143 @@
+package offers
+
+import (
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// redeemable is the loaded state of one code or promotion tier of a request.
+type redeemable struct {
+	redeemableBuffers
+	index int // in input.Codes
+	asked *wire.Redeemable
+	Ref   codeRef
+	there bool // the code exists and can be evaluated
+
+	campaign  *catalog.Campaign // nil for a standalone code
+	tier      *catalog.Document // nil for a voucher
+	promotion *tier             // the decoded tier
+	terms     *ownTerms         // the code's own schedule and rule, if any
+	rules     []partRule
+	declared  *promo.Discount // the discount as stored; nil for a card
+	discount  *promo.Discount // declared, within the scopes of the rules
+	reward    *pricedReward   // what points are spent on; nil if the request gives their number
+
+	facts       shard.Facts
+	from, until int64  // the interval in which facts are valid
+	closed      bool   // a schedule is closed
+	elsewhere   bool   // the campaign is restricted to other stores
+	lacks       string // an identifier that a limit needs and the request lacks
+	pin         triedPIN
+
+	was  *usedCode   // in an order change: the order's current use of the code
+	had  ownUse      // in a quote: the order's current use of the code
+	lent *lentPoints // points needed from the customer's other cards
+}
+
+// redeemableBuffers is the memory that a redeemable reuses. Each load overwrites it.
+type redeemableBuffers struct {
+	Look     *shard.Look
+	windows  []window // schedules, all of which must be open
+	limits   []*limit // parallel to takes and meters
+	takes    []shard.Take
+	meters   []shard.MeterView
+	reserved []reservedTake // limits that the session reserved in an earlier period
+}
+
+// findFacts fills facts and campaign, and reports whether there is a code to evaluate.
+func (p *redeemable) findFacts(ld *loader) bool {
+	v := &p.Look.View
+	p.facts = shard.AllowAll()
+	p.from, p.until = shard.AlwaysFrom, shard.AlwaysUntil
+	p.facts.Now, p.facts.Project, p.facts.Customer, p.facts.Needs = ld.Now, ld.project.Ordinal, ld.customer.Who(), true
+	p.reward, p.had = nil, ownUse{}
+	p.campaign, p.tier, p.promotion, p.closed, p.windows = nil, nil, nil, false, p.windows[:0]
+	if !v.Found {
+		return false
+	}
+	if v.Campaign != 0 {
+		if p.campaign = ld.View.Campaign(v.Campaign); ld.assume.Campaign != nil && ld.assume.Campaign.Ordinal == v.Campaign {
+			p.campaign = ld.assume.Campaign
+		}
+		if p.campaign == nil || p.campaign.Deleted != 0 {
+			v.Deleted = true // its codes do not exist any more
+			return false
+		}
+		p.campaignFacts(ld)
+		if p.asked.Reward.ID != "" {
+			p.reward = ld.findReward(p)
+		}
+	}
+	if v.Holder != (coupon.ID{}) && p.Ref.imagined == nil && !mayHold(ld.C, v.Holder) {
+		v.Holder = nobody // the page has only claimed who its customer is
+	}
+	if p.isTier() && !p.findTier(ld) {
+		v.Deleted = true
+		return false
+	}
+	p.followTerms(ld)
+	if ld.listed() != nil {
+		p.leaveEnds()
+	}
+	return true
+}
+
+func (p *redeemable) campaignFacts(ld *loader) {
+	c := p.campaign
+	p.facts.CampaignOff = !c.Active && !(c.Draft && ld.assume.Simulation) // a draft may be tried out
+	if c.Start != 0 {
+		p.facts.CampaignFrom, p.from = c.Start, c.Start
+	}
+	if c.End != 0 {
+		p.facts.CampaignUntil, p.until = c.End, c.End
+	}
+	p.followSchedule(ld)
+	if c.Voucher.HolderOnly && p.Look.View.Holder == (coupon.ID{}) {
+		p.Look.View.Holder = nobody
+	}
+}
+
+// basis is what of the code's own record the evaluation rests on, if anything.
+func (p *redeemable) basis(defaults Defaults) (mask, version uint32) {
+	v := &p.Look.View
+	if p.campaign != nil && p.campaign.Voucher.HolderOnly {
+		// The shard lets a code without a holder pass; that this one has one was seen in
+		// this version of it.
+		return basisHolder, v.Version
+	}
+	if defaults.open {
+		mask = shard.BasisOpen
+	}
+	switch {
+	case defaults.open && v.Holder != (coupon.ID{}) && len(p.rules) > 0, // a rule may have asked who has it
+		p.reward != nil && p.reward.byBalance && p.lent == nil: // points that are lent change the card before it is used
+		return mask | basisHolder, v.Version
+	case v.Terms != 0:
+		return mask | shard.BasisTerms, v.Terms
+	}
+	return mask, 0
+}
+
+// basisHolder names what an evaluation read of a code that may change: its holder, or its balance.
+const basisHolder = 1
+
+// nobody holds a holder-only code that was not given to anyone yet: no customer
+// equals it.
+var nobody = coupon.ID{Slot: coupon.Slots, Seq: 1}
+
+// category is the code's own, or that of its campaign.
+func (p *redeemable) category() string {
+	if p.promotion != nil && p.promotion.Category != "" {
+		return p.promotion.Category
+	}
+	if own := p.Look.View.Category; len(own) > 0 {
+		return string(own)
+	}
+	if p.campaign != nil {
+		return p.campaign.Category
+	}
+	return ""
+}
