@@ -23,9 +23,10 @@ func EmailName(raw string, mailbox bool) string {
 	if domain == "" {
 		return ""
 	}
-	if mailbox {
-		local, domain = deliveredTo(local, domain)
+	if !mailbox {
+		return code.Folded[:at+1+len(domain)]
 	}
+	local, domain = deliveredTo(local, domain)
 	return local + "@" + domain
 }
 

@@ -48,6 +48,9 @@ func (x *exchange) Answered(err error) {
 	s.putBuffer(buf)
 }
 
+// BorrowsResponse tells the engine that Answered keeps no part of the response.
+func (*exchange) BorrowsResponse() {}
+
 // runPending is the part of run that follows the engine's result.
 func (x *exchange) runPending(result error) (err error) {
 	defer x.recoverPanic(&err)

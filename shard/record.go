@@ -333,17 +333,21 @@ func HasField(details []byte, tag Tag) bool {
 	return v != nil
 }
 
+// findField runs many times per request, so it reads the fields without a cursor.
 func findField(details []byte, tag Tag) (v []byte, isPacked bool) {
-	c := newCursor(details)
-	for c.Len() > 0 {
-		t := Tag(c.U8())
-		v := c.Bytes(recordBytesMax)
-		if c.err() != nil {
-			return nil, false
+	for len(details) > 1 {
+		t, length, n := Tag(details[0]), uint64(details[1]), 1
+		if length >= 0x80 {
+			length, n = binary.Uvarint(details[1:])
 		}
+		if n <= 0 || length > uint64(len(details)-1-n) {
+			break
+		}
+		end := 1 + n + int(length)
 		if t&^packed == tag {
-			return v, t != tag
+			return details[1+n : end : end], t != tag
 		}
+		details = details[end:]
 	}
 	return nil, false
 }

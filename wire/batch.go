@@ -21,7 +21,7 @@ func (a *BatchResponse) AppendJSON(dst []byte) []byte { return a.append(dst, fal
 func (a *BatchResponse) AppendMinimal(dst []byte) []byte { return a.append(dst, true) }
 
 func (a *BatchResponse) append(dst []byte, minimal bool) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	w.open()
 	w.openList("results")
 	return a.appendResults(w, minimal)
@@ -29,7 +29,7 @@ func (a *BatchResponse) append(dst []byte, minimal bool) []byte {
 
 // AppendMore appends more results to an answer that was written before.
 func (a *BatchResponse) AppendMore(dst []byte, minimal bool) []byte {
-	return a.appendResults(writer{dst[:len(dst)-len("]}")]}, minimal)
+	return a.appendResults(writer{buf: dst[:len(dst)-len("]}")]}, minimal)
 }
 
 func (a *BatchResponse) appendResults(w writer, minimal bool) []byte {
@@ -192,7 +192,7 @@ func (it *BatchItem) decodeItem(i int, span []byte) {
 
 // AppendJSON appends the batch as a client sends it.
 func (b *BatchRequest) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	w.open()
 	w.openList("redemptions")
 	for i := range b.Redemptions {

@@ -125,7 +125,7 @@ func (c *Customer) HasProfile() bool {
 // AppendProfile appends everything but ID and SourceID as one canonical object
 // (W7): the bytes that are encrypted and stored. DecodeProfile reads them back.
 func (c *Customer) AppendProfile(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	w.open()
 	if c.Address != (Address{}) {
 		w.name("address")

@@ -4,1343 +4,1999 @@ package wire
 
 // AppendJSON appends v as JSON.
 func (v *Redemption) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *Redemption) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("object", v.Object)
-	w.time("date", v.Date)
-	w.nullStr("customer_id", v.CustomerID)
-	w.nullStr("tracking_id", v.TrackingID)
-	w.raw("metadata", v.Metadata)
-	w.optInt("amount", v.Amount)
-	w.nullStr("redemption", v.Parent)
-	w.str("result", v.Result)
-	w.str("status", v.Status)
-	w.optStr("failure_code", v.FailureCode)
-	w.optStr("failure_message", v.FailureMessage)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendQuotedTime(append(b, `,"date":`...), v.Date)
+	b = appendNullable(append(b, `,"customer_id":`...), v.CustomerID)
+	b = appendNullable(append(b, `,"tracking_id":`...), v.TrackingID)
+	b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	b = appendNullable(append(b, `,"redemption":`...), v.Parent)
+	b = appendString(append(b, `,"result":`...), v.Result)
+	b = appendString(append(b, `,"status":`...), v.Status)
+	if v.FailureCode != "" {
+		b = appendString(append(b, `,"failure_code":`...), v.FailureCode)
+	}
+	if v.FailureMessage != "" {
+		b = appendString(append(b, `,"failure_message":`...), v.FailureMessage)
+	}
 	if v.Order == nil {
-		w.null("order")
+		b = append(b, `,"order":null`...)
 	} else {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
-	w.name("channel")
+	w.buf = append(b, `,"channel":`...)
 	v.Channel.append(w)
+	b = w.buf
 	if v.Customer == nil {
-		w.null("customer")
+		b = append(b, `,"customer":null`...)
 	} else {
-		w.name("customer")
+		w.buf = append(b, `,"customer":`...)
 		v.Customer.append(w)
+		b = w.buf
 	}
-	w.str("related_object_type", v.RelatedObjectType)
-	w.str("related_object_id", v.RelatedObjectID)
+	b = appendString(append(b, `,"related_object_type":`...), v.RelatedObjectType)
+	b = appendString(append(b, `,"related_object_id":`...), v.RelatedObjectID)
 	if v.Gift != nil {
-		w.name("gift")
+		w.buf = append(b, `,"gift":`...)
 		v.Gift.append(w)
+		b = w.buf
 	}
 	if v.LoyaltyCard != nil {
-		w.name("loyalty_card")
+		w.buf = append(b, `,"loyalty_card":`...)
 		v.LoyaltyCard.append(w)
+		b = w.buf
 	}
 	if v.Reward != nil {
-		w.raw("reward", *v.Reward)
+		b = appendRaw(append(b, `,"reward":`...), *v.Reward)
 	}
 	if v.Voucher != nil {
-		w.name("voucher")
+		w.buf = append(b, `,"voucher":`...)
 		v.Voucher.append(w)
+		b = w.buf
 	}
 	if v.PromotionTier != nil {
-		w.name("promotion_tier")
+		w.buf = append(b, `,"promotion_tier":`...)
 		v.PromotionTier.append(w)
+		b = w.buf
 	}
-	w.optStr("idempotency_key", v.IdempotencyKey)
-	w.ifTrue("replayed", v.Replayed)
-	w.ifTrue("dry", v.Dry)
-	w.ifTrue("past", v.Past)
-	w.optInt("rolled_back_amount", v.RolledBackAmount)
-	w.nonZero("returned_discount_amount", v.ReturnedDiscount)
-	w.optStr("replaced_by", v.ReplacedBy)
-	w.optStr("branch_id", v.BranchID)
-	w.optStr("till_id", v.TillID)
-	w.close()
+	if v.IdempotencyKey != "" {
+		b = appendString(append(b, `,"idempotency_key":`...), v.IdempotencyKey)
+	}
+	if v.Replayed {
+		b = appendBool(append(b, `,"replayed":`...), v.Replayed)
+	}
+	if v.Dry {
+		b = appendBool(append(b, `,"dry":`...), v.Dry)
+	}
+	if v.Past {
+		b = appendBool(append(b, `,"past":`...), v.Past)
+	}
+	if v.RolledBackAmount.Set {
+		b = appendOptInt(append(b, `,"rolled_back_amount":`...), v.RolledBackAmount)
+	}
+	if v.ReturnedDiscount != 0 {
+		b = appendInt(append(b, `,"returned_discount_amount":`...), v.ReturnedDiscount)
+	}
+	if v.ReplacedBy != "" {
+		b = appendString(append(b, `,"replaced_by":`...), v.ReplacedBy)
+	}
+	if v.BranchID != "" {
+		b = appendString(append(b, `,"branch_id":`...), v.BranchID)
+	}
+	if v.TillID != "" {
+		b = appendString(append(b, `,"till_id":`...), v.TillID)
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *RedeemResponse) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *RedeemResponse) append(w *writer) {
-	w.open()
-	w.openList("redemptions")
+	b, start := w.buf, len(w.buf)
+	w.buf = append(b, `,"redemptions":`...)
+	w.buf = append(w.buf, '[')
 	for i := range v.Redemptions {
 		w.comma()
 		v.Redemptions[i].append(w)
 	}
 	w.closeList()
+	b = w.buf
 	if v.Parent != nil {
-		w.name("parent_redemption")
+		w.buf = append(b, `,"parent_redemption":`...)
 		v.Parent.append(w)
+		b = w.buf
 	}
 	if v.Order != nil {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
 	if v.Inapplicable != nil {
-		w.openList("inapplicable_redeemables")
+		w.buf = append(b, `,"inapplicable_redeemables":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Inapplicable {
 			w.comma()
 			v.Inapplicable[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
 	if v.Skipped != nil {
-		w.openList("skipped_redeemables")
+		w.buf = append(b, `,"skipped_redeemables":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Skipped {
 			w.comma()
 			v.Skipped[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.optInt("difference_due", v.DifferenceDue)
-	w.optInt("credits_due", v.CreditsDue)
-	w.optInt("rolled_back_due", v.RolledBackDue)
-	w.optInt("spent_of_cards", v.SpentOfCards)
+	if v.DifferenceDue.Set {
+		b = appendOptInt(append(b, `,"difference_due":`...), v.DifferenceDue)
+	}
+	if v.CreditsDue.Set {
+		b = appendOptInt(append(b, `,"credits_due":`...), v.CreditsDue)
+	}
+	if v.RolledBackDue.Set {
+		b = appendOptInt(append(b, `,"rolled_back_due":`...), v.RolledBackDue)
+	}
+	if v.SpentOfCards.Set {
+		b = appendOptInt(append(b, `,"spent_of_cards":`...), v.SpentOfCards)
+	}
 	if len(v.BeyondLimit) > 0 {
-		w.openList("beyond_limit")
+		w.buf = append(b, `,"beyond_limit":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.BeyondLimit {
 			w.comma()
 			v.BeyondLimit[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *Rollback) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *Rollback) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("object", v.Object)
-	w.time("date", v.Date)
-	w.nullStr("customer_id", v.CustomerID)
-	w.nullStr("tracking_id", v.TrackingID)
-	w.raw("metadata", v.Metadata)
-	w.optInt("amount", v.Amount)
-	w.str("redemption", v.Redemption)
-	w.str("reason", string(v.Reason))
-	w.str("result", v.Result)
-	w.str("status", v.Status)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendQuotedTime(append(b, `,"date":`...), v.Date)
+	b = appendNullable(append(b, `,"customer_id":`...), v.CustomerID)
+	b = appendNullable(append(b, `,"tracking_id":`...), v.TrackingID)
+	b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	b = appendString(append(b, `,"redemption":`...), v.Redemption)
+	b = appendString(append(b, `,"reason":`...), string(v.Reason))
+	b = appendString(append(b, `,"result":`...), v.Result)
+	b = appendString(append(b, `,"status":`...), v.Status)
 	if v.Order == nil {
-		w.null("order")
+		b = append(b, `,"order":null`...)
 	} else {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
-	w.name("channel")
+	w.buf = append(b, `,"channel":`...)
 	v.Channel.append(w)
+	b = w.buf
 	if v.Customer == nil {
-		w.null("customer")
+		b = append(b, `,"customer":null`...)
 	} else {
-		w.name("customer")
+		w.buf = append(b, `,"customer":`...)
 		v.Customer.append(w)
+		b = w.buf
 	}
-	w.str("related_object_type", v.RelatedObjectType)
-	w.str("related_object_id", v.RelatedObjectID)
+	b = appendString(append(b, `,"related_object_type":`...), v.RelatedObjectType)
+	b = appendString(append(b, `,"related_object_id":`...), v.RelatedObjectID)
 	if v.Gift != nil {
-		w.name("gift")
+		w.buf = append(b, `,"gift":`...)
 		v.Gift.append(w)
+		b = w.buf
 	}
 	if v.LoyaltyCard != nil {
-		w.name("loyalty_card")
+		w.buf = append(b, `,"loyalty_card":`...)
 		v.LoyaltyCard.append(w)
+		b = w.buf
 	}
 	if v.Voucher != nil {
-		w.name("voucher")
+		w.buf = append(b, `,"voucher":`...)
 		v.Voucher.append(w)
+		b = w.buf
 	}
 	if v.PromotionTier != nil {
-		w.name("promotion_tier")
+		w.buf = append(b, `,"promotion_tier":`...)
 		v.PromotionTier.append(w)
+		b = w.buf
 	}
-	w.optInt("rest_discount_amount", v.RestDiscount)
-	w.optStr("notice", v.Notice)
-	w.optStr("idempotency_key", v.IdempotencyKey)
-	w.ifTrue("replayed", v.Replayed)
-	w.optStr("branch_id", v.BranchID)
-	w.optStr("till_id", v.TillID)
+	if v.RestDiscount.Set {
+		b = appendOptInt(append(b, `,"rest_discount_amount":`...), v.RestDiscount)
+	}
+	if v.Notice != "" {
+		b = appendString(append(b, `,"notice":`...), v.Notice)
+	}
+	if v.IdempotencyKey != "" {
+		b = appendString(append(b, `,"idempotency_key":`...), v.IdempotencyKey)
+	}
+	if v.Replayed {
+		b = appendBool(append(b, `,"replayed":`...), v.Replayed)
+	}
+	if v.BranchID != "" {
+		b = appendString(append(b, `,"branch_id":`...), v.BranchID)
+	}
+	if v.TillID != "" {
+		b = appendString(append(b, `,"till_id":`...), v.TillID)
+	}
 	if len(v.Debts) > 0 {
-		w.openList("debts")
+		w.buf = append(b, `,"debts":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Debts {
 			w.comma()
 			v.Debts[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *RollbacksResponse) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *RollbacksResponse) append(w *writer) {
-	w.open()
-	w.openList("rollbacks")
+	b, start := w.buf, len(w.buf)
+	w.buf = append(b, `,"rollbacks":`...)
+	w.buf = append(w.buf, '[')
 	for i := range v.Rollbacks {
 		w.comma()
 		v.Rollbacks[i].append(w)
 	}
 	w.closeList()
+	b = w.buf
 	if v.Parent != nil {
-		w.name("parent_rollback")
+		w.buf = append(b, `,"parent_rollback":`...)
 		v.Parent.append(w)
+		b = w.buf
 	}
 	if v.Order != nil {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *ValidationResponse) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *ValidationResponse) append(w *writer) {
-	w.open()
-	w.bool("valid", v.Valid)
-	w.openList("redeemables")
+	b, start := w.buf, len(w.buf)
+	b = appendBool(append(b, `,"valid":`...), v.Valid)
+	w.buf = append(b, `,"redeemables":`...)
+	w.buf = append(w.buf, '[')
 	for i := range v.Redeemables {
 		w.comma()
 		v.Redeemables[i].append(w)
 	}
 	w.closeList()
+	b = w.buf
 	if len(v.Inapplicable) > 0 {
-		w.openList("inapplicable_redeemables")
+		w.buf = append(b, `,"inapplicable_redeemables":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Inapplicable {
 			w.comma()
 			v.Inapplicable[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
 	if len(v.Skipped) > 0 {
-		w.openList("skipped_redeemables")
+		w.buf = append(b, `,"skipped_redeemables":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Skipped {
 			w.comma()
 			v.Skipped[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
 	if v.Order != nil {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
-	w.optStr("tracking_id", v.TrackingID)
+	if v.TrackingID != "" {
+		b = appendString(append(b, `,"tracking_id":`...), v.TrackingID)
+	}
 	if v.Session != nil {
-		w.name("session")
+		w.buf = append(b, `,"session":`...)
 		v.Session.append(w)
+		b = w.buf
 	}
-	w.optTime("as_of", v.AsOf)
-	w.name("stacking_rules")
+	if v.AsOf != 0 {
+		b = appendQuotedTime(append(b, `,"as_of":`...), v.AsOf)
+	}
+	w.buf = append(b, `,"stacking_rules":`...)
 	v.StackingRules.append(w)
-	w.close()
+	b = w.buf
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *VoucherValidation) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *VoucherValidation) append(w *writer) {
-	w.open()
-	w.bool("valid", v.Valid)
-	w.str("code", v.Code)
-	w.optStr("campaign", v.Campaign)
-	w.optStr("campaign_id", v.CampaignID)
+	b, start := w.buf, len(w.buf)
+	b = appendBool(append(b, `,"valid":`...), v.Valid)
+	b = appendString(append(b, `,"code":`...), v.Code)
+	if v.Campaign != "" {
+		b = appendString(append(b, `,"campaign":`...), v.Campaign)
+	}
+	if v.CampaignID != "" {
+		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	}
 	if v.Discount != nil {
-		w.name("discount")
+		w.buf = append(b, `,"discount":`...)
 		v.Discount.append(w)
+		b = w.buf
 	}
 	if v.Gift != nil {
-		w.name("gift")
+		w.buf = append(b, `,"gift":`...)
 		v.Gift.append(w)
+		b = w.buf
 	}
 	if v.LoyaltyCard != nil {
-		w.name("loyalty_card")
+		w.buf = append(b, `,"loyalty_card":`...)
 		v.LoyaltyCard.append(w)
+		b = w.buf
 	}
 	if !v.ApplicableTo.IsZero() {
-		w.name("applicable_to")
+		w.buf = append(b, `,"applicable_to":`...)
 		v.ApplicableTo.append(w)
+		b = w.buf
 	}
 	if !v.InapplicableTo.IsZero() {
-		w.name("inapplicable_to")
+		w.buf = append(b, `,"inapplicable_to":`...)
 		v.InapplicableTo.append(w)
+		b = w.buf
 	}
 	if v.Order != nil {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
-	w.nullStr("tracking_id", v.TrackingID)
+	b = appendNullable(append(b, `,"tracking_id":`...), v.TrackingID)
 	if v.Session != nil {
-		w.name("session")
+		w.buf = append(b, `,"session":`...)
 		v.Session.append(w)
+		b = w.buf
 	}
-	w.optTime("start_date", v.StartDate)
-	w.optTime("expiration_date", v.ExpirationDate)
-	w.optRaw("metadata", v.Metadata)
-	w.optStr("reason", v.Reason)
+	if v.StartDate != 0 {
+		b = appendQuotedTime(append(b, `,"start_date":`...), v.StartDate)
+	}
+	if v.ExpirationDate != 0 {
+		b = appendQuotedTime(append(b, `,"expiration_date":`...), v.ExpirationDate)
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	if v.Reason != "" {
+		b = appendString(append(b, `,"reason":`...), v.Reason)
+	}
 	if v.Error != nil {
-		w.name("error")
+		w.buf = append(b, `,"error":`...)
 		v.Error.append(w)
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *Qualification) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *Qualification) append(w *writer) {
-	w.open()
-	w.name("redeemables")
+	b, start := w.buf, len(w.buf)
+	w.buf = append(b, `,"redeemables":`...)
 	v.Redeemables.append(w)
+	b = w.buf
 	if len(v.Near) > 0 {
-		w.openList("near_redeemables")
+		w.buf = append(b, `,"near_redeemables":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Near {
 			w.comma()
 			v.Near[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.optStr("tracking_id", v.TrackingID)
+	if v.TrackingID != "" {
+		b = appendString(append(b, `,"tracking_id":`...), v.TrackingID)
+	}
 	if v.Order != nil {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
-	w.name("stacking_rules")
+	w.buf = append(b, `,"stacking_rules":`...)
 	v.StackingRules.append(w)
-	w.optTime("as_of", v.AsOf)
-	w.close()
+	b = w.buf
+	if v.AsOf != 0 {
+		b = appendQuotedTime(append(b, `,"as_of":`...), v.AsOf)
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *QualifiedList) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *QualifiedList) append(w *writer) {
-	w.open()
-	w.str("object", v.Object)
-	w.str("data_ref", v.DataRef)
-	w.openList("data")
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendString(append(b, `,"data_ref":`...), v.DataRef)
+	w.buf = append(b, `,"data":`...)
+	w.buf = append(w.buf, '[')
 	for i := range v.Data {
 		w.comma()
 		v.Data[i].append(w)
 	}
 	w.closeList()
-	w.int("total", v.Total)
-	w.bool("has_more", v.HasMore)
-	w.optStr("more_starting_after", v.MoreStartingAfter)
-	w.close()
+	b = w.buf
+	b = appendInt(append(b, `,"total":`...), v.Total)
+	b = appendBool(append(b, `,"has_more":`...), v.HasMore)
+	if v.MoreStartingAfter != "" {
+		b = appendString(append(b, `,"more_starting_after":`...), v.MoreStartingAfter)
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *Voucher) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *Voucher) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("code", v.Code)
-	w.optStr("campaign", v.Campaign)
-	w.optStr("campaign_id", v.CampaignID)
-	w.optStr("category", v.Category)
-	w.optStr("category_id", v.CategoryID)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"code":`...), v.Code)
+	if v.Campaign != "" {
+		b = appendString(append(b, `,"campaign":`...), v.Campaign)
+	}
+	if v.CampaignID != "" {
+		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	}
+	if v.Category != "" {
+		b = appendString(append(b, `,"category":`...), v.Category)
+	}
+	if v.CategoryID != "" {
+		b = appendString(append(b, `,"category_id":`...), v.CategoryID)
+	}
 	if v.Categories != nil {
-		w.openList("categories")
+		w.buf = append(b, `,"categories":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Categories {
 			w.comma()
 			v.Categories[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.str("type", v.Type)
+	b = appendString(append(b, `,"type":`...), v.Type)
 	if v.Discount != nil {
-		w.name("discount")
+		w.buf = append(b, `,"discount":`...)
 		v.Discount.append(w)
+		b = w.buf
 	}
 	if v.Gift != nil {
-		w.name("gift")
+		w.buf = append(b, `,"gift":`...)
 		v.Gift.append(w)
+		b = w.buf
 	}
 	if v.LoyaltyCard != nil {
-		w.name("loyalty_card")
+		w.buf = append(b, `,"loyalty_card":`...)
 		v.LoyaltyCard.append(w)
+		b = w.buf
 	}
-	w.optTime("start_date", v.StartDate)
-	w.optTime("expiration_date", v.ExpirationDate)
-	w.bool("active", v.Active)
-	w.optStr("additional_info", v.AdditionalInfo)
-	w.raw("metadata", v.Metadata)
-	w.bool("is_referral_code", v.IsReferralCode)
-	w.optStr("holder_id", v.HolderID)
+	if v.StartDate != 0 {
+		b = appendQuotedTime(append(b, `,"start_date":`...), v.StartDate)
+	}
+	if v.ExpirationDate != 0 {
+		b = appendQuotedTime(append(b, `,"expiration_date":`...), v.ExpirationDate)
+	}
+	b = appendBool(append(b, `,"active":`...), v.Active)
+	if v.AdditionalInfo != "" {
+		b = appendString(append(b, `,"additional_info":`...), v.AdditionalInfo)
+	}
+	b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	b = appendBool(append(b, `,"is_referral_code":`...), v.IsReferralCode)
+	if v.HolderID != "" {
+		b = appendString(append(b, `,"holder_id":`...), v.HolderID)
+	}
 	if v.Holder != nil {
-		w.name("holder")
+		w.buf = append(b, `,"holder":`...)
 		v.Holder.append(w)
+		b = w.buf
 	}
-	w.optStr("referrer_id", v.ReferrerID)
-	w.ifTrue("holder_only", v.HolderOnly)
-	w.ifTrue("deleted", v.Deleted)
-	w.ifTrue("has_pin", v.HasPIN)
-	w.optStrAt("pin", v.PIN)
-	w.optTime("pin_wait_until", v.PINWaitUntil)
+	if v.ReferrerID != "" {
+		b = appendString(append(b, `,"referrer_id":`...), v.ReferrerID)
+	}
+	if v.HolderOnly {
+		b = appendBool(append(b, `,"holder_only":`...), v.HolderOnly)
+	}
+	if v.Deleted {
+		b = appendBool(append(b, `,"deleted":`...), v.Deleted)
+	}
+	if v.HasPIN {
+		b = appendBool(append(b, `,"has_pin":`...), v.HasPIN)
+	}
+	if v.PIN != nil {
+		b = appendString(append(b, `,"pin":`...), *v.PIN)
+	}
+	if v.PINWaitUntil != 0 {
+		b = appendQuotedTime(append(b, `,"pin_wait_until":`...), v.PINWaitUntil)
+	}
 	if v.Assets != nil {
-		w.name("assets")
+		w.buf = append(b, `,"assets":`...)
 		v.Assets.append(w)
+		b = w.buf
 	}
 	if v.Publish != nil {
-		w.name("publish")
+		w.buf = append(b, `,"publish":`...)
 		v.Publish.append(w)
+		b = w.buf
 	}
 	if v.Redemption != nil {
-		w.name("redemption")
+		w.buf = append(b, `,"redemption":`...)
 		v.Redemption.append(w)
+		b = w.buf
 	}
 	if v.ValidationAssignment != nil {
-		w.name("validation_rules_assignments")
+		w.buf = append(b, `,"validation_rules_assignments":`...)
 		v.ValidationAssignment.append(w)
+		b = w.buf
 	}
 	if v.ValidityTimeframe != nil {
-		w.name("validity_timeframe")
+		w.buf = append(b, `,"validity_timeframe":`...)
 		v.ValidityTimeframe.append(w)
+		b = w.buf
 	}
-	w.optInts("validity_day_of_week", v.ValidityDayOfWeek)
+	if len(v.ValidityDayOfWeek) > 0 {
+		b = appendInts(append(b, `,"validity_day_of_week":`...), v.ValidityDayOfWeek)
+	}
 	if v.ValidityHours != nil {
-		w.name("validity_hours")
+		w.buf = append(b, `,"validity_hours":`...)
 		v.ValidityHours.append(w)
+		b = w.buf
 	}
-	w.time("created_at", v.CreatedAt)
-	w.optTime("updated_at", v.UpdatedAt)
-	w.str("object", v.Object)
-	w.optStrings("notices", v.Notices)
-	w.close()
+	b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	if v.UpdatedAt != 0 {
+		b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
+	}
+	b = appendString(append(b, `,"object":`...), v.Object)
+	if len(v.Notices) > 0 {
+		b = appendStrings(append(b, `,"notices":`...), v.Notices)
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *Discount) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *Discount) append(w *writer) {
-	w.open()
-	w.str("type", v.Type)
-	w.optStr("effect", v.Effect)
-	w.optInt("amount_off", v.AmountOff)
-	w.optPercent("percent_off", v.PercentOff)
-	w.optInt("amount_limit", v.AmountLimit)
-	w.optInt("fixed_amount", v.FixedAmount)
-	w.optInt("aggregated_amount_limit", v.AggregatedAmountLimit)
-	w.optInt("unit_off", v.UnitOff)
-	w.optStr("unit_type", v.UnitType)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"type":`...), v.Type)
+	if v.Effect != "" {
+		b = appendString(append(b, `,"effect":`...), v.Effect)
+	}
+	if v.AmountOff.Set {
+		b = appendOptInt(append(b, `,"amount_off":`...), v.AmountOff)
+	}
+	if v.PercentOff.Set && !v.PercentOff.Null {
+		b = appendOptPercent(append(b, `,"percent_off":`...), v.PercentOff)
+	}
+	if v.AmountLimit.Set {
+		b = appendOptInt(append(b, `,"amount_limit":`...), v.AmountLimit)
+	}
+	if v.FixedAmount.Set {
+		b = appendOptInt(append(b, `,"fixed_amount":`...), v.FixedAmount)
+	}
+	if v.AggregatedAmountLimit.Set {
+		b = appendOptInt(append(b, `,"aggregated_amount_limit":`...), v.AggregatedAmountLimit)
+	}
+	if v.UnitOff.Set {
+		b = appendOptInt(append(b, `,"unit_off":`...), v.UnitOff)
+	}
+	if v.UnitType != "" {
+		b = appendString(append(b, `,"unit_type":`...), v.UnitType)
+	}
 	if !v.Product.IsZero() {
-		w.name("product")
+		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
+		b = w.buf
 	}
 	if !v.SKU.IsZero() {
-		w.name("sku")
+		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
+		b = w.buf
 	}
 	if len(v.Units) > 0 {
-		w.openList("units")
+		w.buf = append(b, `,"units":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Units {
 			w.comma()
 			v.Units[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.optInt("aggregated_quantity_limit", v.AggregatedQuantityLimit)
+	if v.AggregatedQuantityLimit.Set {
+		b = appendOptInt(append(b, `,"aggregated_quantity_limit":`...), v.AggregatedQuantityLimit)
+	}
 	if len(v.ApplicableTo) > 0 {
-		w.openList("applicable_to")
+		w.buf = append(b, `,"applicable_to":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.ApplicableTo {
 			w.comma()
 			v.ApplicableTo[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
 	if v.Buy != nil {
-		w.name("buy")
+		w.buf = append(b, `,"buy":`...)
 		v.Buy.append(w)
+		b = w.buf
 	}
-	w.optStr("currency", v.Currency)
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
 	if len(v.Amounts) > 0 {
-		w.openList("amounts")
+		w.buf = append(b, `,"amounts":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Amounts {
 			w.comma()
 			v.Amounts[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.optInt("evaluation", v.Evaluation)
-	w.close()
+	if v.Evaluation.Set {
+		b = appendOptInt(append(b, `,"evaluation":`...), v.Evaluation)
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *Error) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *Error) append(w *writer) {
-	w.open()
-	w.int("code", int64(v.Code))
-	w.str("key", v.Key)
-	w.str("message", v.Message)
-	w.optStr("details", v.Details)
-	w.optStr("request_id", v.RequestID)
-	w.optStr("resource_id", v.ResourceID)
-	w.optStr("resource_type", v.ResourceType)
-	w.str("outcome", v.Outcome)
-	w.optStr("field", v.Field)
-	w.optStr("limit_scope", v.LimitScope)
-	w.optStr("limit_period", v.LimitPeriod)
-	w.optStr("limit_measure", v.LimitMeasure)
-	w.optStr("validation_rule_id", v.ValidationRuleID)
-	w.optStr("rule_key", v.RuleKey)
-	w.optStr("shopper_message", v.ShopperMessage)
-	if v.Lacks != nil {
-		w.name("lacks")
-		v.Lacks.append(w)
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"code":`...), int64(v.Code))
+	b = appendString(append(b, `,"key":`...), v.Key)
+	b = appendString(append(b, `,"message":`...), v.Message)
+	if v.Details != "" {
+		b = appendString(append(b, `,"details":`...), v.Details)
 	}
-	w.close()
+	if v.RequestID != "" {
+		b = appendString(append(b, `,"request_id":`...), v.RequestID)
+	}
+	if v.ResourceID != "" {
+		b = appendString(append(b, `,"resource_id":`...), v.ResourceID)
+	}
+	if v.ResourceType != "" {
+		b = appendString(append(b, `,"resource_type":`...), v.ResourceType)
+	}
+	b = appendString(append(b, `,"outcome":`...), v.Outcome)
+	if v.Field != "" {
+		b = appendString(append(b, `,"field":`...), v.Field)
+	}
+	if v.LimitScope != "" {
+		b = appendString(append(b, `,"limit_scope":`...), v.LimitScope)
+	}
+	if v.LimitPeriod != "" {
+		b = appendString(append(b, `,"limit_period":`...), v.LimitPeriod)
+	}
+	if v.LimitMeasure != "" {
+		b = appendString(append(b, `,"limit_measure":`...), v.LimitMeasure)
+	}
+	if v.ValidationRuleID != "" {
+		b = appendString(append(b, `,"validation_rule_id":`...), v.ValidationRuleID)
+	}
+	if v.RuleKey != "" {
+		b = appendString(append(b, `,"rule_key":`...), v.RuleKey)
+	}
+	if v.ShopperMessage != "" {
+		b = appendString(append(b, `,"shopper_message":`...), v.ShopperMessage)
+	}
+	if v.Lacks != nil {
+		w.buf = append(b, `,"lacks":`...)
+		v.Lacks.append(w)
+		b = w.buf
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *RedeemRequest) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *RedeemRequest) append(w *writer) {
-	w.open()
+	b, start := w.buf, len(w.buf)
 	if len(v.Redeemables) > 0 {
-		w.openList("redeemables")
+		w.buf = append(b, `,"redeemables":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Redeemables {
 			w.comma()
 			v.Redeemables[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
 	if v.Order != nil {
-		w.name("order")
+		w.buf = append(b, `,"order":`...)
 		v.Order.append(w)
+		b = w.buf
 	}
 	if v.Customer != nil {
-		w.name("customer")
+		w.buf = append(b, `,"customer":`...)
 		v.Customer.append(w)
+		b = w.buf
 	}
-	w.optStr("tracking_id", v.TrackingID)
-	w.optRaw("metadata", v.Metadata)
+	if v.TrackingID != "" {
+		b = appendString(append(b, `,"tracking_id":`...), v.TrackingID)
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
 	if !v.Options.IsZero() {
-		w.name("options")
+		w.buf = append(b, `,"options":`...)
 		v.Options.append(w)
+		b = w.buf
 	}
 	if v.Gift != (GiftUse{}) {
-		w.name("gift")
+		w.buf = append(b, `,"gift":`...)
 		v.Gift.append(w)
+		b = w.buf
 	}
 	if v.Reward != (RewardUse{}) {
-		w.name("reward")
+		w.buf = append(b, `,"reward":`...)
 		v.Reward.append(w)
+		b = w.buf
 	}
-	w.optStr("pin", v.PIN)
-	w.ifTrue("scanned", v.Scanned)
-	w.optStr("idempotency_key", v.IdempotencyKey)
+	if v.PIN != "" {
+		b = appendString(append(b, `,"pin":`...), v.PIN)
+	}
+	if v.Scanned {
+		b = appendBool(append(b, `,"scanned":`...), v.Scanned)
+	}
+	if v.IdempotencyKey != "" {
+		b = appendString(append(b, `,"idempotency_key":`...), v.IdempotencyKey)
+	}
 	if v.Session != nil {
-		w.name("session")
+		w.buf = append(b, `,"session":`...)
 		v.Session.append(w)
+		b = w.buf
 	}
 	if len(v.Identifiers) > 0 {
-		w.name("identifiers")
+		w.buf = append(b, `,"identifiers":`...)
 		v.Identifiers.append(w)
+		b = w.buf
 	}
-	w.ifTrue("dry", v.Dry)
-	w.ifTrue("past", v.Past)
-	w.optTime("created_at", v.CreatedAt)
-	w.optTime("now", v.Now)
-	w.ifTrue("sold", v.Sold)
-	w.close()
+	if v.Dry {
+		b = appendBool(append(b, `,"dry":`...), v.Dry)
+	}
+	if v.Past {
+		b = appendBool(append(b, `,"past":`...), v.Past)
+	}
+	if v.CreatedAt != 0 {
+		b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	}
+	if v.Now != 0 {
+		b = appendQuotedTime(append(b, `,"now":`...), v.Now)
+	}
+	if v.Sold {
+		b = appendBool(append(b, `,"sold":`...), v.Sold)
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *RollbackRequest) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *RollbackRequest) append(w *writer) {
-	w.open()
-	w.optStr("reason", v.Reason)
-	w.optStr("tracking_id", v.TrackingID)
+	b, start := w.buf, len(w.buf)
+	if v.Reason != "" {
+		b = appendString(append(b, `,"reason":`...), v.Reason)
+	}
+	if v.TrackingID != "" {
+		b = appendString(append(b, `,"tracking_id":`...), v.TrackingID)
+	}
 	if v.Customer != nil {
-		w.name("customer")
+		w.buf = append(b, `,"customer":`...)
 		v.Customer.append(w)
+		b = w.buf
 	}
 	if v.Order != nil {
-		w.name("order")
+		w.buf = append(b, `,"order":`...)
 		v.Order.append(w)
+		b = w.buf
 	}
-	w.optRaw("metadata", v.Metadata)
-	w.optInt("amount", v.Amount)
-	w.optStr("currency", v.Currency)
-	w.close()
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
+	w.buf = closeObject(b, start)
 }
 
 // AppendJSON appends v as JSON.
 func (v *Order) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.append(&w)
 	return w.buf
 }
 
 func (v *Order) append(w *writer) {
-	w.open()
-	w.optStr("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("status", v.Status)
-	w.optStr("currency", v.Currency)
-	w.optInt("amount", v.Amount)
-	w.optInt("initial_amount", v.InitialAmount)
-	w.optInt("discount_amount", v.DiscountAmount)
+	b, start := w.buf, len(w.buf)
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Status != "" {
+		b = appendString(append(b, `,"status":`...), v.Status)
+	}
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	if v.InitialAmount.Set {
+		b = appendOptInt(append(b, `,"initial_amount":`...), v.InitialAmount)
+	}
+	if v.DiscountAmount.Set {
+		b = appendOptInt(append(b, `,"discount_amount":`...), v.DiscountAmount)
+	}
 	if len(v.Items) > 0 {
-		w.openList("items")
+		w.buf = append(b, `,"items":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Items {
 			w.comma()
 			v.Items[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.optRaw("metadata", v.Metadata)
-	w.close()
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *OrderCalculated) append(w *writer) {
-	w.open()
-	w.optStr("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("status", v.Status)
-	w.optStr("currency", v.Currency)
-	w.int("amount", v.Amount)
-	w.optInt("initial_amount", v.InitialAmount)
-	w.optInt("discount_amount", v.DiscountAmount)
-	w.optInt("items_discount_amount", v.ItemsDiscountAmount)
-	w.int("total_discount_amount", v.TotalDiscountAmount)
-	w.int("total_amount", v.TotalAmount)
-	w.optInt("applied_discount_amount", v.AppliedDiscountAmount)
-	w.optInt("items_applied_discount_amount", v.ItemsAppliedDiscountAmount)
-	w.int("total_applied_discount_amount", v.TotalAppliedDiscountAmount)
-	w.optInt("returned_amount", v.ReturnedAmount)
-	w.ifTrue("past", v.Past)
+	b, start := w.buf, len(w.buf)
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Status != "" {
+		b = appendString(append(b, `,"status":`...), v.Status)
+	}
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	if v.InitialAmount.Set {
+		b = appendOptInt(append(b, `,"initial_amount":`...), v.InitialAmount)
+	}
+	if v.DiscountAmount.Set {
+		b = appendOptInt(append(b, `,"discount_amount":`...), v.DiscountAmount)
+	}
+	if v.ItemsDiscountAmount.Set {
+		b = appendOptInt(append(b, `,"items_discount_amount":`...), v.ItemsDiscountAmount)
+	}
+	b = appendInt(append(b, `,"total_discount_amount":`...), v.TotalDiscountAmount)
+	b = appendInt(append(b, `,"total_amount":`...), v.TotalAmount)
+	if v.AppliedDiscountAmount.Set {
+		b = appendOptInt(append(b, `,"applied_discount_amount":`...), v.AppliedDiscountAmount)
+	}
+	if v.ItemsAppliedDiscountAmount.Set {
+		b = appendOptInt(append(b, `,"items_applied_discount_amount":`...), v.ItemsAppliedDiscountAmount)
+	}
+	b = appendInt(append(b, `,"total_applied_discount_amount":`...), v.TotalAppliedDiscountAmount)
+	if v.ReturnedAmount.Set {
+		b = appendOptInt(append(b, `,"returned_amount":`...), v.ReturnedAmount)
+	}
+	if v.Past {
+		b = appendBool(append(b, `,"past":`...), v.Past)
+	}
 	if len(v.Items) > 0 {
-		w.openList("items")
+		w.buf = append(b, `,"items":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Items {
 			w.comma()
 			v.Items[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.raw("metadata", v.Metadata)
-	w.nullStr("customer_id", v.CustomerID)
+	b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	b = appendNullable(append(b, `,"customer_id":`...), v.CustomerID)
 	if v.Customer != nil {
-		w.name("customer")
+		w.buf = append(b, `,"customer":`...)
 		v.Customer.append(w)
+		b = w.buf
 	}
-	w.nullStr("referrer_id", v.ReferrerID)
-	w.optTime("created_at", v.CreatedAt)
-	w.optTime("updated_at", v.UpdatedAt)
-	w.str("object", v.Object)
+	b = appendNullable(append(b, `,"referrer_id":`...), v.ReferrerID)
+	if v.CreatedAt != 0 {
+		b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	}
+	if v.UpdatedAt != 0 {
+		b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
+	}
+	b = appendString(append(b, `,"object":`...), v.Object)
 	if len(v.Redemptions) > 0 {
-		w.openField("redemptions")
+		w.buf = append(b, `,"redemptions":`...)
+		w.open()
 		for _, key := range sortedKeys(v.Redemptions) {
 			one := v.Redemptions[key]
 			w.key(key)
 			one.append(w)
 		}
 		w.close()
+		b = w.buf
 	}
-	w.optStr("notice", v.Notice)
-	w.optInt("applied_payment_amount", v.AppliedPaymentAmount)
+	if v.Notice != "" {
+		b = appendString(append(b, `,"notice":`...), v.Notice)
+	}
+	if v.AppliedPaymentAmount.Set {
+		b = appendOptInt(append(b, `,"applied_payment_amount":`...), v.AppliedPaymentAmount)
+	}
 	if len(v.Debts) > 0 {
-		w.openList("debts")
+		w.buf = append(b, `,"debts":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Debts {
 			w.comma()
 			v.Debts[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 func (v *Channel) append(w *writer) {
-	w.open()
-	w.str("channel_id", v.ID)
-	w.str("channel_type", v.Type)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"channel_id":`...), v.ID)
+	b = appendString(append(b, `,"channel_type":`...), v.Type)
+	w.buf = closeObject(b, start)
 }
 
 func (v *SimpleCustomer) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("name", v.Name)
-	w.optStr("email", v.Email)
-	w.optRaw("metadata", v.Metadata)
-	w.str("object", v.Object)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
+	}
+	if v.Email != "" {
+		b = appendString(append(b, `,"email":`...), v.Email)
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	b = appendString(append(b, `,"object":`...), v.Object)
+	w.buf = closeObject(b, start)
 }
 
 func (v *GiftTaken) append(w *writer) {
-	w.open()
-	w.int("amount", v.Amount)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	w.buf = closeObject(b, start)
 }
 
 func (v *LoyaltyCard) append(w *writer) {
-	w.open()
-	w.optInt("points", v.Points)
-	w.optInt("balance", v.Balance)
-	w.optInt("locked_balance", v.LockedBalance)
-	w.optStr("next_expiration_date", v.NextExpirationDate)
-	w.optInt("next_expiration_points", v.NextExpirationPoints)
-	w.optInt("pending_points", v.PendingPoints)
-	w.optInt("expired_points", v.ExpiredPoints)
-	if v.ExpirationRules != nil {
-		w.name("expiration_rules")
-		v.ExpirationRules.append(w)
+	b, start := w.buf, len(w.buf)
+	if v.Points.Set {
+		b = appendOptInt(append(b, `,"points":`...), v.Points)
 	}
-	w.nonZero("debt", v.Debt)
-	w.close()
+	if v.Balance.Set {
+		b = appendOptInt(append(b, `,"balance":`...), v.Balance)
+	}
+	if v.LockedBalance.Set {
+		b = appendOptInt(append(b, `,"locked_balance":`...), v.LockedBalance)
+	}
+	if v.NextExpirationDate != "" {
+		b = appendString(append(b, `,"next_expiration_date":`...), v.NextExpirationDate)
+	}
+	if v.NextExpirationPoints.Set {
+		b = appendOptInt(append(b, `,"next_expiration_points":`...), v.NextExpirationPoints)
+	}
+	if v.PendingPoints.Set {
+		b = appendOptInt(append(b, `,"pending_points":`...), v.PendingPoints)
+	}
+	if v.ExpiredPoints.Set {
+		b = appendOptInt(append(b, `,"expired_points":`...), v.ExpiredPoints)
+	}
+	if v.ExpirationRules != nil {
+		w.buf = append(b, `,"expiration_rules":`...)
+		v.ExpirationRules.append(w)
+		b = w.buf
+	}
+	if v.Debt != 0 {
+		b = appendInt(append(b, `,"debt":`...), v.Debt)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *RedeemableResult) append(w *writer) {
-	w.open()
-	w.str("status", v.Status)
-	w.str("id", v.ID)
-	w.str("object", v.Object)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"status":`...), v.Status)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
 	if v.Order != nil {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
-	w.name("result")
+	w.buf = append(b, `,"result":`...)
 	v.Result.append(w)
+	b = w.buf
 	if !v.ApplicableTo.IsZero() {
-		w.name("applicable_to")
+		w.buf = append(b, `,"applicable_to":`...)
 		v.ApplicableTo.append(w)
+		b = w.buf
 	}
 	if !v.InapplicableTo.IsZero() {
-		w.name("inapplicable_to")
+		w.buf = append(b, `,"inapplicable_to":`...)
 		v.InapplicableTo.append(w)
+		b = w.buf
 	}
 	if v.Voucher != nil {
-		w.name("voucher")
+		w.buf = append(b, `,"voucher":`...)
 		v.Voucher.append(w)
+		b = w.buf
 	}
-	w.optRaw("metadata", v.Metadata)
-	w.optStr("notice", v.Notice)
-	w.close()
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	if v.Notice != "" {
+		b = appendString(append(b, `,"notice":`...), v.Notice)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *BeyondLimit) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("object", v.Object)
-	w.str("order_source_id", v.OrderSourceID)
-	w.ifTrue("has_order", v.HasOrder)
-	w.str("code", v.Code)
-	w.str("related_object_type", v.RelatedObjectType)
-	w.str("currency", v.Currency)
-	w.int("given_amount", v.GivenAmount)
-	w.int("amount", v.Amount)
-	w.str("key", v.Key)
-	w.str("message", v.Message)
-	w.optStr("details", v.Details)
-	w.str("status", v.Status)
-	w.optTime("sold_at", v.SoldAt)
-	w.time("created_at", v.CreatedAt)
-	w.time("updated_at", v.UpdatedAt)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendString(append(b, `,"order_source_id":`...), v.OrderSourceID)
+	if v.HasOrder {
+		b = appendBool(append(b, `,"has_order":`...), v.HasOrder)
+	}
+	b = appendString(append(b, `,"code":`...), v.Code)
+	b = appendString(append(b, `,"related_object_type":`...), v.RelatedObjectType)
+	b = appendString(append(b, `,"currency":`...), v.Currency)
+	b = appendInt(append(b, `,"given_amount":`...), v.GivenAmount)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	b = appendString(append(b, `,"key":`...), v.Key)
+	b = appendString(append(b, `,"message":`...), v.Message)
+	if v.Details != "" {
+		b = appendString(append(b, `,"details":`...), v.Details)
+	}
+	b = appendString(append(b, `,"status":`...), v.Status)
+	if v.SoldAt != 0 {
+		b = appendQuotedTime(append(b, `,"sold_at":`...), v.SoldAt)
+	}
+	b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
+	w.buf = closeObject(b, start)
 }
 
 func (v *Debt) append(w *writer) {
-	w.open()
-	w.str("voucher_id", v.VoucherID)
-	w.str("type", v.Type)
-	w.int("amount", v.Amount)
-	w.optStr("currency", v.Currency)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"voucher_id":`...), v.VoucherID)
+	b = appendString(append(b, `,"type":`...), v.Type)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *SessionGranted) append(w *writer) {
-	w.open()
-	w.str("key", v.Key)
-	w.str("type", v.Type)
-	w.int("ttl", v.TTL)
-	w.str("ttl_unit", v.TTLUnit)
-	w.optTime("expires_at", v.ExpiresAt)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"key":`...), v.Key)
+	b = appendString(append(b, `,"type":`...), v.Type)
+	b = appendInt(append(b, `,"ttl":`...), v.TTL)
+	b = appendString(append(b, `,"ttl_unit":`...), v.TTLUnit)
+	if v.ExpiresAt != 0 {
+		b = appendQuotedTime(append(b, `,"expires_at":`...), v.ExpiresAt)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *StackingRules) append(w *writer) {
-	w.open()
-	w.int("redeemables_limit", v.RedeemablesLimit)
-	w.int("applicable_redeemables_limit", v.ApplicableLimit)
-	w.int("applicable_redeemables_per_category_limit", v.ApplicablePerCategory)
-	w.int("applicable_exclusive_redeemables_limit", v.ApplicableExclusive)
-	w.int("applicable_exclusive_redeemables_per_category_limit", v.ApplicableExclusivePerCategory)
-	w.strings("exclusive_categories", v.ExclusiveCategories)
-	w.strings("joint_categories", v.JointCategories)
-	w.str("redeemables_application_mode", v.ApplicationMode)
-	w.str("redeemables_sorting_rule", v.SortingRule)
-	w.raw("applicable_redeemables_category_limits", v.CategoryLimits)
-	w.str("redeemables_no_effect_rule", v.NoEffectRule)
-	w.strings("no_effect_skip_categories", v.NoEffectSkipCategories)
-	w.strings("no_effect_redeem_anyway_categories", v.NoEffectRedeemCategories)
-	w.str("redeemables_products_application_mode", v.ProductsMode)
-	w.str("redeemables_rollback_order_mode", v.RollbackOrderMode)
-	w.optStrings("category_hierarchy", v.CategoryHierarchy)
-	w.optStr("gift_cards", v.GiftCards)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"redeemables_limit":`...), v.RedeemablesLimit)
+	b = appendInt(append(b, `,"applicable_redeemables_limit":`...), v.ApplicableLimit)
+	b = appendInt(append(b, `,"applicable_redeemables_per_category_limit":`...), v.ApplicablePerCategory)
+	b = appendInt(append(b, `,"applicable_exclusive_redeemables_limit":`...), v.ApplicableExclusive)
+	b = appendInt(append(b, `,"applicable_exclusive_redeemables_per_category_limit":`...), v.ApplicableExclusivePerCategory)
+	b = appendStrings(append(b, `,"exclusive_categories":`...), v.ExclusiveCategories)
+	b = appendStrings(append(b, `,"joint_categories":`...), v.JointCategories)
+	b = appendString(append(b, `,"redeemables_application_mode":`...), v.ApplicationMode)
+	b = appendString(append(b, `,"redeemables_sorting_rule":`...), v.SortingRule)
+	b = appendRaw(append(b, `,"applicable_redeemables_category_limits":`...), v.CategoryLimits)
+	b = appendString(append(b, `,"redeemables_no_effect_rule":`...), v.NoEffectRule)
+	b = appendStrings(append(b, `,"no_effect_skip_categories":`...), v.NoEffectSkipCategories)
+	b = appendStrings(append(b, `,"no_effect_redeem_anyway_categories":`...), v.NoEffectRedeemCategories)
+	b = appendString(append(b, `,"redeemables_products_application_mode":`...), v.ProductsMode)
+	b = appendString(append(b, `,"redeemables_rollback_order_mode":`...), v.RollbackOrderMode)
+	if len(v.CategoryHierarchy) > 0 {
+		b = appendStrings(append(b, `,"category_hierarchy":`...), v.CategoryHierarchy)
+	}
+	if v.GiftCards != "" {
+		b = appendString(append(b, `,"gift_cards":`...), v.GiftCards)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *Gift) append(w *writer) {
-	w.open()
-	w.optInt("amount", v.Amount)
-	w.optInt("subtracted_amount", v.SubtractedAmount)
-	w.optInt("balance", v.Balance)
-	w.optInt("locked_balance", v.LockedBalance)
-	w.optStr("effect", v.Effect)
-	w.optStr("currency", v.Currency)
-	w.optStr("origin", v.Origin)
-	w.nonZero("debt", v.Debt)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	if v.SubtractedAmount.Set {
+		b = appendOptInt(append(b, `,"subtracted_amount":`...), v.SubtractedAmount)
+	}
+	if v.Balance.Set {
+		b = appendOptInt(append(b, `,"balance":`...), v.Balance)
+	}
+	if v.LockedBalance.Set {
+		b = appendOptInt(append(b, `,"locked_balance":`...), v.LockedBalance)
+	}
+	if v.Effect != "" {
+		b = appendString(append(b, `,"effect":`...), v.Effect)
+	}
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
+	if v.Origin != "" {
+		b = appendString(append(b, `,"origin":`...), v.Origin)
+	}
+	if v.Debt != 0 {
+		b = appendInt(append(b, `,"debt":`...), v.Debt)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *DiscountTargets) append(w *writer) {
-	w.open()
-	w.openList("data")
+	b, start := w.buf, len(w.buf)
+	w.buf = append(b, `,"data":`...)
+	w.buf = append(w.buf, '[')
 	for i := range v.Data {
 		w.comma()
 		v.Data[i].append(w)
 	}
 	w.closeList()
-	w.int("total", v.Total)
-	w.str("data_ref", v.DataRef)
-	w.str("object", v.Object)
-	w.close()
+	b = w.buf
+	b = appendInt(append(b, `,"total":`...), v.Total)
+	b = appendString(append(b, `,"data_ref":`...), v.DataRef)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	w.buf = closeObject(b, start)
 }
 
 func (v *NearRedeemable) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("object", v.Object)
-	w.optStr("name", v.Name)
-	w.optStr("banner", v.Banner)
-	w.optStr("campaign_id", v.CampaignID)
-	if v.Discount != nil {
-		w.name("discount")
-		v.Discount.append(w)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
 	}
-	w.int("missing_amount", v.MissingAmount)
-	w.str("message", v.Message)
-	w.close()
+	if v.Banner != "" {
+		b = appendString(append(b, `,"banner":`...), v.Banner)
+	}
+	if v.CampaignID != "" {
+		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	}
+	if v.Discount != nil {
+		w.buf = append(b, `,"discount":`...)
+		v.Discount.append(w)
+		b = w.buf
+	}
+	b = appendInt(append(b, `,"missing_amount":`...), v.MissingAmount)
+	b = appendString(append(b, `,"message":`...), v.Message)
+	w.buf = closeObject(b, start)
 }
 
 func (v *Qualified) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("object", v.Object)
-	w.optStr("code", v.Code)
-	w.time("created_at", v.CreatedAt)
-	w.optStr("name", v.Name)
-	w.optStr("banner", v.Banner)
-	w.optStr("campaign_id", v.CampaignID)
-	w.optStr("campaign_name", v.CampaignName)
-	w.nonZero("hierarchy", v.Hierarchy)
-	w.optStr("category", v.Category)
-	w.raw("metadata", v.Metadata)
-	w.name("result")
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Code != "" {
+		b = appendString(append(b, `,"code":`...), v.Code)
+	}
+	b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
+	}
+	if v.Banner != "" {
+		b = appendString(append(b, `,"banner":`...), v.Banner)
+	}
+	if v.CampaignID != "" {
+		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	}
+	if v.CampaignName != "" {
+		b = appendString(append(b, `,"campaign_name":`...), v.CampaignName)
+	}
+	if v.Hierarchy != 0 {
+		b = appendInt(append(b, `,"hierarchy":`...), v.Hierarchy)
+	}
+	if v.Category != "" {
+		b = appendString(append(b, `,"category":`...), v.Category)
+	}
+	b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	w.buf = append(b, `,"result":`...)
 	v.Result.append(w)
+	b = w.buf
 	if v.Order != nil {
-		w.name("order")
-		v.Order.append(w)
+		w.buf = append(b, `,"order":`...)
+		w.appendOrderCalculated(v.Order)
+		b = w.buf
 	}
 	if v.Assignments == nil {
-		w.null("validation_rules_assignments")
+		b = append(b, `,"validation_rules_assignments":null`...)
 	} else {
-		w.name("validation_rules_assignments")
+		w.buf = append(b, `,"validation_rules_assignments":`...)
 		v.Assignments.append(w)
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 func (v *Category) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("name", v.Name)
-	w.int("hierarchy", v.Hierarchy)
-	w.time("created_at", v.CreatedAt)
-	w.optTime("updated_at", v.UpdatedAt)
-	w.str("object", v.Object)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"name":`...), v.Name)
+	b = appendInt(append(b, `,"hierarchy":`...), v.Hierarchy)
+	b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	if v.UpdatedAt != 0 {
+		b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
+	}
+	b = appendString(append(b, `,"object":`...), v.Object)
+	w.buf = closeObject(b, start)
 }
 
 func (v *Person) append(w *writer) {
-	w.open()
-	w.optStr("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("email", v.Email)
-	w.optStr("phone", v.Phone)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Email != "" {
+		b = appendString(append(b, `,"email":`...), v.Email)
+	}
+	if v.Phone != "" {
+		b = appendString(append(b, `,"phone":`...), v.Phone)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *VoucherAssets) append(w *writer) {
-	w.open()
+	b, start := w.buf, len(w.buf)
 	if v.QR == nil {
-		w.null("qr")
+		b = append(b, `,"qr":null`...)
 	} else {
-		w.name("qr")
+		w.buf = append(b, `,"qr":`...)
 		v.QR.append(w)
+		b = w.buf
 	}
 	if v.Barcode != nil {
-		w.name("barcode")
+		w.buf = append(b, `,"barcode":`...)
 		v.Barcode.append(w)
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 func (v *PublishSummary) append(w *writer) {
-	w.open()
-	w.str("object", v.Object)
-	w.int("count", v.Count)
-	w.str("url", v.URL)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendInt(append(b, `,"count":`...), v.Count)
+	b = appendString(append(b, `,"url":`...), v.URL)
+	w.buf = closeObject(b, start)
 }
 
 func (v *RedemptionSummary) append(w *writer) {
-	w.open()
-	w.str("object", v.Object)
-	w.nullInt("quantity", v.Quantity)
-	w.int("redeemed_quantity", v.RedeemedQuantity)
-	w.optInt("locked_quantity", v.LockedQuantity)
-	w.optInt("redeemed_amount", v.RedeemedAmount)
-	w.optInt("redeemed_points", v.RedeemedPoints)
-	w.optInt("per_customer", v.PerCustomer)
-	if v.RedeemedBy != nil {
-		w.name("redeemed_by")
-		v.RedeemedBy.append(w)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendOptInt(append(b, `,"quantity":`...), v.Quantity)
+	b = appendInt(append(b, `,"redeemed_quantity":`...), v.RedeemedQuantity)
+	if v.LockedQuantity.Set {
+		b = appendOptInt(append(b, `,"locked_quantity":`...), v.LockedQuantity)
 	}
-	w.str("url", v.URL)
-	w.close()
+	if v.RedeemedAmount.Set {
+		b = appendOptInt(append(b, `,"redeemed_amount":`...), v.RedeemedAmount)
+	}
+	if v.RedeemedPoints.Set {
+		b = appendOptInt(append(b, `,"redeemed_points":`...), v.RedeemedPoints)
+	}
+	if v.PerCustomer.Set {
+		b = appendOptInt(append(b, `,"per_customer":`...), v.PerCustomer)
+	}
+	if v.RedeemedBy != nil {
+		w.buf = append(b, `,"redeemed_by":`...)
+		v.RedeemedBy.append(w)
+		b = w.buf
+	}
+	b = appendString(append(b, `,"url":`...), v.URL)
+	w.buf = closeObject(b, start)
 }
 
 func (v *Assignments) append(w *writer) {
-	w.open()
-	w.str("object", v.Object)
-	w.str("data_ref", v.DataRef)
-	w.raws("data", v.Data)
-	w.int("total", v.Total)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendString(append(b, `,"data_ref":`...), v.DataRef)
+	b = appendRaws(append(b, `,"data":`...), v.Data)
+	b = appendInt(append(b, `,"total":`...), v.Total)
+	w.buf = closeObject(b, start)
 }
 
 func (v *ValidityTimeframe) append(w *writer) {
-	w.open()
-	w.str("interval", v.Interval)
-	w.str("duration", v.Duration)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"interval":`...), v.Interval)
+	b = appendString(append(b, `,"duration":`...), v.Duration)
+	w.buf = closeObject(b, start)
 }
 
 func (v *ValidityHours) append(w *writer) {
-	w.open()
+	b, start := w.buf, len(w.buf)
 	if v.Daily == nil {
-		w.null("daily")
+		b = append(b, `,"daily":null`...)
 	} else {
-		w.openList("daily")
+		w.buf = append(b, `,"daily":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Daily {
 			w.comma()
 			v.Daily[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 func (v *ItemProduct) append(w *writer) {
-	w.open()
-	w.optStr("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("name", v.Name)
-	w.optStr("sku", v.SKU)
-	w.optInt("price", v.Price)
-	w.optBool("override", v.Override)
-	w.optRaw("metadata", v.Metadata)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
+	}
+	if v.SKU != "" {
+		b = appendString(append(b, `,"sku":`...), v.SKU)
+	}
+	if v.Price.Set {
+		b = appendOptInt(append(b, `,"price":`...), v.Price)
+	}
+	if v.Override.Set && !v.Override.Null {
+		b = appendOptBool(append(b, `,"override":`...), v.Override)
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *DiscountUnits) append(w *writer) {
-	w.open()
-	w.optInt("unit_off", v.UnitOff)
-	w.optStr("unit_type", v.UnitType)
-	w.optStr("effect", v.Effect)
+	b, start := w.buf, len(w.buf)
+	if v.UnitOff.Set {
+		b = appendOptInt(append(b, `,"unit_off":`...), v.UnitOff)
+	}
+	if v.UnitType != "" {
+		b = appendString(append(b, `,"unit_type":`...), v.UnitType)
+	}
+	if v.Effect != "" {
+		b = appendString(append(b, `,"effect":`...), v.Effect)
+	}
 	if !v.Product.IsZero() {
-		w.name("product")
+		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
+		b = w.buf
 	}
 	if !v.SKU.IsZero() {
-		w.name("sku")
+		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 func (v *DiscountTarget) append(w *writer) {
-	w.open()
-	w.optStr("object", v.Object)
-	w.optStr("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("effect", v.Effect)
-	w.optIntsAt("order_item_indices", v.OrderItemIndices)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.Object != "" {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Effect != "" {
+		b = appendString(append(b, `,"effect":`...), v.Effect)
+	}
+	if v.OrderItemIndices != nil {
+		b = appendInts(append(b, `,"order_item_indices":`...), *v.OrderItemIndices)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *DiscountAmounts) append(w *writer) {
-	w.open()
-	w.str("currency", v.Currency)
-	w.optInt("amount_off", v.AmountOff)
-	w.optInt("fixed_amount", v.FixedAmount)
-	w.optInt("amount_limit", v.AmountLimit)
-	w.optInt("aggregated_amount_limit", v.AggregatedAmountLimit)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"currency":`...), v.Currency)
+	if v.AmountOff.Set {
+		b = appendOptInt(append(b, `,"amount_off":`...), v.AmountOff)
+	}
+	if v.FixedAmount.Set {
+		b = appendOptInt(append(b, `,"fixed_amount":`...), v.FixedAmount)
+	}
+	if v.AmountLimit.Set {
+		b = appendOptInt(append(b, `,"amount_limit":`...), v.AmountLimit)
+	}
+	if v.AggregatedAmountLimit.Set {
+		b = appendOptInt(append(b, `,"aggregated_amount_limit":`...), v.AggregatedAmountLimit)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *Lacks) append(w *writer) {
-	w.open()
-	w.bool("not_yet", v.NotYet)
-	w.openList("needs")
+	b, start := w.buf, len(w.buf)
+	b = appendBool(append(b, `,"not_yet":`...), v.NotYet)
+	w.buf = append(b, `,"needs":`...)
+	w.buf = append(w.buf, '[')
 	for i := range v.Needs {
 		w.comma()
 		v.Needs[i].append(w)
 	}
 	w.closeList()
-	w.close()
+	b = w.buf
+	w.buf = closeObject(b, start)
 }
 
 func (v *Redeemable) append(w *writer) {
-	w.open()
-	w.str("object", v.Object)
-	w.str("id", v.ID)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendString(append(b, `,"id":`...), v.ID)
 	if v.Gift != (GiftUse{}) {
-		w.name("gift")
+		w.buf = append(b, `,"gift":`...)
 		v.Gift.append(w)
+		b = w.buf
 	}
 	if v.Reward != (RewardUse{}) {
-		w.name("reward")
+		w.buf = append(b, `,"reward":`...)
 		v.Reward.append(w)
+		b = w.buf
 	}
-	w.optStr("pin", v.PIN)
-	w.ifTrue("scanned", v.Scanned)
+	if v.PIN != "" {
+		b = appendString(append(b, `,"pin":`...), v.PIN)
+	}
+	if v.Scanned {
+		b = appendBool(append(b, `,"scanned":`...), v.Scanned)
+	}
 	if v.Given != nil {
-		w.name("given")
+		w.buf = append(b, `,"given":`...)
 		v.Given.append(w)
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 func (v *Customer) append(w *writer) {
-	w.open()
-	w.optStr("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("name", v.Name)
-	w.optStr("description", v.Description)
-	w.optStr("email", v.Email)
-	w.optStr("phone", v.Phone)
-	w.optStr("birthdate", v.Birthdate)
-	w.optStr("birthday", v.Birthday)
-	if v.Address != (Address{}) {
-		w.name("address")
-		v.Address.append(w)
+	b, start := w.buf, len(w.buf)
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
 	}
-	w.optRaw("metadata", v.Metadata)
-	w.close()
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
+	}
+	if v.Description != "" {
+		b = appendString(append(b, `,"description":`...), v.Description)
+	}
+	if v.Email != "" {
+		b = appendString(append(b, `,"email":`...), v.Email)
+	}
+	if v.Phone != "" {
+		b = appendString(append(b, `,"phone":`...), v.Phone)
+	}
+	if v.Birthdate != "" {
+		b = appendString(append(b, `,"birthdate":`...), v.Birthdate)
+	}
+	if v.Birthday != "" {
+		b = appendString(append(b, `,"birthday":`...), v.Birthday)
+	}
+	if v.Address != (Address{}) {
+		w.buf = append(b, `,"address":`...)
+		v.Address.append(w)
+		b = w.buf
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *Options) append(w *writer) {
-	w.open()
-	w.optStrings("expand", v.Expand)
-	w.optStr("application_mode", v.ApplicationMode)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if len(v.Expand) > 0 {
+		b = appendStrings(append(b, `,"expand":`...), v.Expand)
+	}
+	if v.ApplicationMode != "" {
+		b = appendString(append(b, `,"application_mode":`...), v.ApplicationMode)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *GiftUse) append(w *writer) {
-	w.open()
-	w.optInt("credits", v.Credits)
-	w.optStr("currency", v.Currency)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.Credits.Set {
+		b = appendOptInt(append(b, `,"credits":`...), v.Credits)
+	}
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *RewardUse) append(w *writer) {
-	w.open()
-	w.optInt("points", v.Points)
-	w.optStr("id", v.ID)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.Points.Set {
+		b = appendOptInt(append(b, `,"points":`...), v.Points)
+	}
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *Session) append(w *writer) {
-	w.open()
-	w.optStr("key", v.Key)
-	w.optStr("type", v.Type)
-	w.optInt("ttl", v.TTL)
-	w.optStr("ttl_unit", v.TTLUnit)
-	w.ifTrue("paying", v.Paying)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.Key != "" {
+		b = appendString(append(b, `,"key":`...), v.Key)
+	}
+	if v.Type != "" {
+		b = appendString(append(b, `,"type":`...), v.Type)
+	}
+	if v.TTL.Set {
+		b = appendOptInt(append(b, `,"ttl":`...), v.TTL)
+	}
+	if v.TTLUnit != "" {
+		b = appendString(append(b, `,"ttl_unit":`...), v.TTLUnit)
+	}
+	if v.Paying {
+		b = appendBool(append(b, `,"paying":`...), v.Paying)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *OrderItem) append(w *writer) {
-	w.open()
-	w.optStr("source_id", v.SourceID)
-	w.optStr("product_id", v.ProductID)
-	w.optStr("sku_id", v.SKUID)
-	w.optStr("related_object", v.RelatedObject)
-	w.optInt("quantity", v.Quantity)
-	w.optInt("initial_quantity", v.InitialQuantity)
-	w.optInt("discount_quantity", v.DiscountQuantity)
-	w.optInt("price", v.Price)
-	w.optInt("amount", v.Amount)
-	w.optInt("initial_amount", v.InitialAmount)
-	w.optInt("discount_amount", v.DiscountAmount)
+	b, start := w.buf, len(w.buf)
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.ProductID != "" {
+		b = appendString(append(b, `,"product_id":`...), v.ProductID)
+	}
+	if v.SKUID != "" {
+		b = appendString(append(b, `,"sku_id":`...), v.SKUID)
+	}
+	if v.RelatedObject != "" {
+		b = appendString(append(b, `,"related_object":`...), v.RelatedObject)
+	}
+	if v.Quantity.Set {
+		b = appendOptInt(append(b, `,"quantity":`...), v.Quantity)
+	}
+	if v.InitialQuantity.Set {
+		b = appendOptInt(append(b, `,"initial_quantity":`...), v.InitialQuantity)
+	}
+	if v.DiscountQuantity.Set {
+		b = appendOptInt(append(b, `,"discount_quantity":`...), v.DiscountQuantity)
+	}
+	if v.Price.Set {
+		b = appendOptInt(append(b, `,"price":`...), v.Price)
+	}
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	if v.InitialAmount.Set {
+		b = appendOptInt(append(b, `,"initial_amount":`...), v.InitialAmount)
+	}
+	if v.DiscountAmount.Set {
+		b = appendOptInt(append(b, `,"discount_amount":`...), v.DiscountAmount)
+	}
 	if !v.Product.IsZero() {
-		w.name("product")
+		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
+		b = w.buf
 	}
 	if !v.SKU.IsZero() {
-		w.name("sku")
+		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
+		b = w.buf
 	}
-	w.optInt("returned_quantity", v.ReturnedQuantity)
-	w.optRaw("metadata", v.Metadata)
-	w.close()
+	if v.ReturnedQuantity.Set {
+		b = appendOptInt(append(b, `,"returned_quantity":`...), v.ReturnedQuantity)
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *OrderItemCalculated) append(w *writer) {
-	w.open()
-	w.optStr("source_id", v.SourceID)
-	w.optStr("product_id", v.ProductID)
-	w.optStr("sku_id", v.SKUID)
-	w.optStr("related_object", v.RelatedObject)
-	w.optInt("quantity", v.Quantity)
-	w.optInt("initial_quantity", v.InitialQuantity)
-	w.optInt("discount_quantity", v.DiscountQuantity)
-	w.optInt("price", v.Price)
-	w.optInt("amount", v.Amount)
-	w.optInt("initial_amount", v.InitialAmount)
-	w.optInt("discount_amount", v.DiscountAmount)
+	b, start := w.buf, len(w.buf)
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.ProductID != "" {
+		b = appendString(append(b, `,"product_id":`...), v.ProductID)
+	}
+	if v.SKUID != "" {
+		b = appendString(append(b, `,"sku_id":`...), v.SKUID)
+	}
+	if v.RelatedObject != "" {
+		b = appendString(append(b, `,"related_object":`...), v.RelatedObject)
+	}
+	if v.Quantity.Set {
+		b = appendOptInt(append(b, `,"quantity":`...), v.Quantity)
+	}
+	if v.InitialQuantity.Set {
+		b = appendOptInt(append(b, `,"initial_quantity":`...), v.InitialQuantity)
+	}
+	if v.DiscountQuantity.Set {
+		b = appendOptInt(append(b, `,"discount_quantity":`...), v.DiscountQuantity)
+	}
+	if v.Price.Set {
+		b = appendOptInt(append(b, `,"price":`...), v.Price)
+	}
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	if v.InitialAmount.Set {
+		b = appendOptInt(append(b, `,"initial_amount":`...), v.InitialAmount)
+	}
+	if v.DiscountAmount.Set {
+		b = appendOptInt(append(b, `,"discount_amount":`...), v.DiscountAmount)
+	}
 	if !v.Product.IsZero() {
-		w.name("product")
+		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
+		b = w.buf
 	}
 	if !v.SKU.IsZero() {
-		w.name("sku")
+		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
+		b = w.buf
 	}
-	w.optInt("returned_quantity", v.ReturnedQuantity)
-	w.optRaw("metadata", v.Metadata)
-	w.optInt("applied_discount_amount", v.AppliedDiscountAmount)
-	w.optInt("total_applied_discount_amount", v.TotalAppliedDiscountAmount)
-	w.optInt("subtotal_amount", v.SubtotalAmount)
-	w.str("object", v.Object)
-	w.optInt("applied_payment_amount", v.AppliedPaymentAmount)
-	w.close()
+	if v.ReturnedQuantity.Set {
+		b = appendOptInt(append(b, `,"returned_quantity":`...), v.ReturnedQuantity)
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	if v.AppliedDiscountAmount.Set {
+		b = appendOptInt(append(b, `,"applied_discount_amount":`...), v.AppliedDiscountAmount)
+	}
+	if v.TotalAppliedDiscountAmount.Set {
+		b = appendOptInt(append(b, `,"total_applied_discount_amount":`...), v.TotalAppliedDiscountAmount)
+	}
+	if v.SubtotalAmount.Set {
+		b = appendOptInt(append(b, `,"subtotal_amount":`...), v.SubtotalAmount)
+	}
+	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.AppliedPaymentAmount.Set {
+		b = appendOptInt(append(b, `,"applied_payment_amount":`...), v.AppliedPaymentAmount)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *OrderCustomer) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("object", v.Object)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	w.buf = closeObject(b, start)
 }
 
 func (v *OrderRedemption) append(w *writer) {
-	w.open()
-	w.time("date", v.Date)
-	w.optStr("rollback_id", v.RollbackID)
-	w.optTime("rollback_date", v.RollbackDate)
-	w.str("related_object_type", v.RelatedObjectType)
-	w.str("related_object_id", v.RelatedObjectID)
-	w.optStrings("stacked", v.Stacked)
-	w.optStrings("rollback_stacked", v.RollbackStacked)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendQuotedTime(append(b, `,"date":`...), v.Date)
+	if v.RollbackID != "" {
+		b = appendString(append(b, `,"rollback_id":`...), v.RollbackID)
+	}
+	if v.RollbackDate != 0 {
+		b = appendQuotedTime(append(b, `,"rollback_date":`...), v.RollbackDate)
+	}
+	b = appendString(append(b, `,"related_object_type":`...), v.RelatedObjectType)
+	b = appendString(append(b, `,"related_object_id":`...), v.RelatedObjectID)
+	if len(v.Stacked) > 0 {
+		b = appendStrings(append(b, `,"stacked":`...), v.Stacked)
+	}
+	if len(v.RollbackStacked) > 0 {
+		b = appendStrings(append(b, `,"rollback_stacked":`...), v.RollbackStacked)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *PointsExpiration) append(w *writer) {
-	w.open()
-	w.optStr("period_type", v.PeriodType)
-	w.optInt("period_value", v.PeriodValue)
-	w.optStr("rounding_type", v.RoundingType)
-	w.optInt("rounding_value", v.RoundingValue)
-	w.optInt("fixed_month", v.FixedMonth)
-	w.optInt("fixed_day", v.FixedDay)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.PeriodType != "" {
+		b = appendString(append(b, `,"period_type":`...), v.PeriodType)
+	}
+	if v.PeriodValue.Set {
+		b = appendOptInt(append(b, `,"period_value":`...), v.PeriodValue)
+	}
+	if v.RoundingType != "" {
+		b = appendString(append(b, `,"rounding_type":`...), v.RoundingType)
+	}
+	if v.RoundingValue.Set {
+		b = appendOptInt(append(b, `,"rounding_value":`...), v.RoundingValue)
+	}
+	if v.FixedMonth.Set {
+		b = appendOptInt(append(b, `,"fixed_month":`...), v.FixedMonth)
+	}
+	if v.FixedDay.Set {
+		b = appendOptInt(append(b, `,"fixed_day":`...), v.FixedDay)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *ResultDetails) append(w *writer) {
-	w.open()
+	b, start := w.buf, len(w.buf)
 	if v.Discount != nil {
-		w.name("discount")
+		w.buf = append(b, `,"discount":`...)
 		v.Discount.append(w)
+		b = w.buf
 	}
 	if v.Gift != nil {
-		w.name("gift")
+		w.buf = append(b, `,"gift":`...)
 		v.Gift.append(w)
+		b = w.buf
 	}
 	if v.LoyaltyCard != nil {
-		w.name("loyalty_card")
+		w.buf = append(b, `,"loyalty_card":`...)
 		v.LoyaltyCard.append(w)
+		b = w.buf
 	}
 	if v.Error != nil {
-		w.name("error")
+		w.buf = append(b, `,"error":`...)
 		v.Error.append(w)
+		b = w.buf
 	}
 	if v.Details != nil {
-		w.name("details")
+		w.buf = append(b, `,"details":`...)
 		v.Details.append(w)
+		b = w.buf
 	}
-	w.close()
+	w.buf = closeObject(b, start)
 }
 
 func (v *Asset) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("url", v.URL)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"url":`...), v.URL)
+	w.buf = closeObject(b, start)
 }
 
 func (v *UsedBy) append(w *writer) {
-	w.open()
-	w.optStr("id", v.ID)
-	w.optStr("source_id", v.SourceID)
-	w.optStr("email", v.Email)
-	w.optStr("phone", v.Phone)
-	w.nonZero("quantity", v.Quantity)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if v.Email != "" {
+		b = appendString(append(b, `,"email":`...), v.Email)
+	}
+	if v.Phone != "" {
+		b = appendString(append(b, `,"phone":`...), v.Phone)
+	}
+	if v.Quantity != 0 {
+		b = appendInt(append(b, `,"quantity":`...), v.Quantity)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *DailyHours) append(w *writer) {
-	w.open()
-	w.str("start_time", v.StartTime)
-	w.str("expiration_time", v.ExpirationTime)
-	w.optInts("days_of_week", v.DaysOfWeek)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"start_time":`...), v.StartTime)
+	b = appendString(append(b, `,"expiration_time":`...), v.ExpirationTime)
+	if len(v.DaysOfWeek) > 0 {
+		b = appendInts(append(b, `,"days_of_week":`...), v.DaysOfWeek)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *Need) append(w *writer) {
-	w.open()
-	w.str("kind", v.Kind)
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"kind":`...), v.Kind)
 	if len(v.Of) > 0 {
-		w.openList("of")
+		w.buf = append(b, `,"of":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Of {
 			w.comma()
 			v.Of[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
 	if len(v.Except) > 0 {
-		w.openList("except")
+		w.buf = append(b, `,"except":`...)
+		w.buf = append(w.buf, '[')
 		for i := range v.Except {
 			w.comma()
 			v.Except[i].append(w)
 		}
 		w.closeList()
+		b = w.buf
 	}
-	w.optInt("least", v.Least)
-	w.optInt("most", v.Most)
-	w.optInt("actual", v.Actual)
-	w.optInt("missing", v.Missing)
-	w.optStr("message", v.Message)
-	w.close()
+	if v.Least.Set {
+		b = appendOptInt(append(b, `,"least":`...), v.Least)
+	}
+	if v.Most.Set {
+		b = appendOptInt(append(b, `,"most":`...), v.Most)
+	}
+	if v.Actual.Set {
+		b = appendOptInt(append(b, `,"actual":`...), v.Actual)
+	}
+	if v.Missing.Set {
+		b = appendOptInt(append(b, `,"missing":`...), v.Missing)
+	}
+	if v.Message != "" {
+		b = appendString(append(b, `,"message":`...), v.Message)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *Given) append(w *writer) {
-	w.open()
-	w.int("amount", v.Amount)
-	w.optInts("items", v.Items)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	if len(v.Items) > 0 {
+		b = appendInts(append(b, `,"items":`...), v.Items)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *Address) append(w *writer) {
-	w.open()
-	w.optStr("city", v.City)
-	w.optStr("country", v.Country)
-	w.optStr("line_1", v.Line1)
-	w.optStr("line_2", v.Line2)
-	w.optStr("postal_code", v.PostalCode)
-	w.optStr("state", v.State)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	if v.City != "" {
+		b = appendString(append(b, `,"city":`...), v.City)
+	}
+	if v.Country != "" {
+		b = appendString(append(b, `,"country":`...), v.Country)
+	}
+	if v.Line1 != "" {
+		b = appendString(append(b, `,"line_1":`...), v.Line1)
+	}
+	if v.Line2 != "" {
+		b = appendString(append(b, `,"line_2":`...), v.Line2)
+	}
+	if v.PostalCode != "" {
+		b = appendString(append(b, `,"postal_code":`...), v.PostalCode)
+	}
+	if v.State != "" {
+		b = appendString(append(b, `,"state":`...), v.State)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *GiftOffer) append(w *writer) {
-	w.open()
-	w.int("credits", v.Credits)
-	w.optInt("balance", v.Balance)
-	w.optInt("locked_balance", v.LockedBalance)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"credits":`...), v.Credits)
+	if v.Balance.Set {
+		b = appendOptInt(append(b, `,"balance":`...), v.Balance)
+	}
+	if v.LockedBalance.Set {
+		b = appendOptInt(append(b, `,"locked_balance":`...), v.LockedBalance)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *ResultReason) append(w *writer) {
-	w.open()
-	w.str("key", v.Key)
-	w.str("message", v.Message)
-	w.optStr("shopper_message", v.ShopperMessage)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"key":`...), v.Key)
+	b = appendString(append(b, `,"message":`...), v.Message)
+	if v.ShopperMessage != "" {
+		b = appendString(append(b, `,"shopper_message":`...), v.ShopperMessage)
+	}
+	w.buf = closeObject(b, start)
 }
 
 func (v *NamedGoods) append(w *writer) {
-	w.open()
-	w.str("object", v.Object)
-	w.str("id", v.ID)
-	w.str("name", v.Name)
-	w.close()
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"name":`...), v.Name)
+	w.buf = closeObject(b, start)
 }

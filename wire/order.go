@@ -266,7 +266,7 @@ func checkCurrency(s string) *FieldError {
 
 // AppendItems appends the lines of an order as a JSON array.
 func AppendItems(dst []byte, items []OrderItem) []byte {
-	w := writer{append(dst, '[')}
+	w := writer{buf: append(dst, '[')}
 	for i := range items {
 		w.comma()
 		items[i].append(&w)
@@ -281,7 +281,7 @@ func DecodeItems(stored []byte) ([]OrderItem, error) {
 	if err := r.start(append(append([]byte(`{"items":`), stored...), '}')); err != nil {
 		return nil, err
 	}
-	var o Order
+	o := Order{Items: make([]OrderItem, 0, min(bytes.Count(stored, []byte("},{"))+1, OrderItemsMax))}
 	var space []byte
 	if err := r.finish(o.decode(&r, &space)); err != nil {
 		return nil, err

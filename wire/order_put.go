@@ -101,7 +101,7 @@ func (o *OrderPut) HasRedeemables() bool { return o.hasCodes }
 
 // AppendJSON appends the request as a client sends it.
 func (o *OrderPut) AppendJSON(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	o.Order.append(&w)
 	w.buf = w.buf[:len(w.buf)-1] // go on within the order
 	if o.Customer != nil {

@@ -119,7 +119,7 @@ func (v *RedeemResponse) Replayed() bool {
 // AppendMinimal appends what "Prefer: return=minimal" asks for: the same shape
 // with only ids, code, result, status, amounts and key.
 func (v *Redemption) AppendMinimal(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	v.appendMinimal(&w)
 	return w.buf
 }
@@ -169,7 +169,7 @@ func (v *Redemption) appendMinimal(w *writer) {
 // AppendMinimal appends the answer's minimal form. The order stands in the
 // redemptions and is not repeated.
 func (a *RedeemResponse) AppendMinimal(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	w.open()
 	w.openList("redemptions")
 	for i := range a.Redemptions {

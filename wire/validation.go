@@ -47,7 +47,7 @@ type VoucherValidation struct {
 // AppendMinimal appends what "Prefer: return=minimal" asks for. The other
 // fields repeat what stands in the redeemables.
 func (a *ValidationResponse) AppendMinimal(dst []byte) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	w.open()
 	w.bool("valid", a.Valid)
 	w.results("redeemables", a.Redeemables)

@@ -58,7 +58,7 @@ func (u *UsedBy) Uses() int64 { return max(u.Quantity, 1) }
 
 // AppendUsers appends the list as JSON, the form in which a column has it.
 func AppendUsers(dst []byte, users Users) []byte {
-	w := writer{dst}
+	w := writer{buf: dst}
 	users.append(&w)
 	return w.buf
 }

@@ -10,7 +10,7 @@ type Crew struct {
 }
 
 // idleMax is how many goroutines wait for a job at most.
-const idleMax = 16
+const idleMax = 128
 
 // Go runs job on a goroutine of the crew, or a new one if all are busy.
 func (c *Crew) Go(job func()) {

@@ -57,7 +57,7 @@ func (s *storedOrder) inRequest() []int {
 const usualCodes = 5
 
 // readOrder reads what stands behind the record of an order.
-func readOrder(g *core.ShardGroup, parent *shard.Record) (*storedOrder, error) {
+func readOrder(b *renderBuffer, g *core.ShardGroup, parent *shard.Record) (*storedOrder, error) {
 	ids := shard.Children(make([]coupon.ID, 0, usualCodes), parent)
 	s := &storedOrder{parent: parent, children: make([]shard.Record, len(ids))}
 	for i, id := range ids {
@@ -66,30 +66,30 @@ func readOrder(g *core.ShardGroup, parent *shard.Record) (*storedOrder, error) {
 		}
 	}
 	var err error
-	s.orderSteps, err = readSteps(parent, s.children)
+	s.orderSteps, err = readSteps(b, parent, s.children)
 	return s, err
 }
 
 // orderFor returns the order of a redemption as its code left it, and the details that have
 // what the request said: of a redemption among several that is the order's own.
-func orderFor(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []byte, error) {
+func orderFor(b *renderBuffer, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []byte, error) {
 	switch {
 	case rec.Kind == shard.KindOrder:
-		s, err := readOrder(g, rec)
+		s, err := readOrder(b, g, rec)
 		if err != nil {
 			return nil, nil, err
 		}
 		order, err := s.Whole()
 		return order, rec.Details, err
 	case rec.Flags&shard.RecordChild == 0:
-		order, err := OrderOf(rec)
+		order, err := renderOrder(b, rec)
 		return order, rec.Details, err
 	}
 	var parent shard.Record
 	if ok, err := Event(g, rec.Ref, &parent); !ok {
 		return nil, nil, fmt.Errorf("the order of a redemption: %w", errors.Join(node.ErrHistory, err))
 	}
-	s, err := readOrder(g, &parent)
+	s, err := readOrder(b, g, &parent)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -99,11 +99,11 @@ func orderFor(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []b
 }
 
 // answerSeveral answers a request for several codes from its records.
-func (r *Redemption) answerSeveral(rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
+func (r *Redemption) answerSeveral(b *renderBuffer, rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
 	g := r.group
-	s, err := readOrder(g, rec)
+	s, err := readOrder(b, g, rec)
 	if err == nil {
-		err = r.E.fillStack(out, r.C, g, s, replayed)
+		err = r.E.fillStack(b, out, r.C, g, s, replayed)
 	}
 	if err != nil {
 		return core.AsWire(r.C, err)
@@ -114,7 +114,7 @@ func (r *Redemption) answerSeveral(rec *shard.Record, replayed bool, out *wire.R
 
 // fillStack renders an order of several codes: each redemption with the order as it left
 // it, and the one that stands for all of them.
-func (e *Offers) fillStack(out *wire.RedeemResponse, c *core.Call, g *core.ShardGroup, s *storedOrder, replayed bool) error {
+func (e *Offers) fillStack(b *renderBuffer, out *wire.RedeemResponse, c *core.Call, g *core.ShardGroup, s *storedOrder, replayed bool) error {
 	out.Redemptions = slices.Grow(out.Redemptions[:0], len(s.children))[:len(s.children)]
 	look := new(shard.Look)
 	for at, i := range s.inRequest() {
@@ -123,16 +123,18 @@ func (e *Offers) fillStack(out *wire.RedeemResponse, c *core.Call, g *core.Shard
 		switch {
 		case err != nil:
 		case c.Minimal:
-			err = e.fillBriefly(one, c, g, &s.children[i], order, look, replayed)
+			rec := &s.children[i]
+			g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, look)
+			err = e.fillBriefly(b, one, c, g, rec, order, &look.View, replayed)
 		default:
-			err = e.fillFrom(one, c, g, &s.children[i], s.parent.Details, order, look)
+			err = e.fillFrom(b, one, c, g, &s.children[i], s.parent.Details, order, look)
 		}
 		if err != nil {
 			return err
 		}
 		one.Replayed = replayed
 	}
-	parent, err := e.parentOf(c, g, s, replayed)
+	parent, err := e.parentOf(b, c, g, s, replayed)
 	if err != nil {
 		return err
 	}
@@ -141,9 +143,9 @@ func (e *Offers) fillStack(out *wire.RedeemResponse, c *core.Call, g *core.Shard
 	return nil
 }
 
-// fillBriefly renders one of several as fillBrief does one alone.
-func (e *Offers) fillBriefly(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, order *wire.OrderCalculated, look *shard.Look, replayed bool) error {
-	*out = wire.Redemption{ID: e.idAndOrder(rec, order), Object: "redemption", Result: wire.ResultSuccess, Status: wire.StatusSucceeded, Order: order}
+// fillBriefly renders the fields that wire's AppendMinimal writes.
+func (e *Offers) fillBriefly(b *renderBuffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, order *wire.OrderCalculated, code *shard.CodeView, replayed bool) error {
+	*out = wire.Redemption{ID: e.idAndOrder(b, rec, order), Object: "redemption", Result: wire.ResultSuccess, Status: wire.StatusSucceeded, Order: order}
 	fillAmount(out, rec)
 	if replayed { // else nobody knows of it yet who could have given it back
 		if err := e.rolledBack(g, rec, out); err != nil {
@@ -151,29 +153,28 @@ func (e *Offers) fillBriefly(out *wire.Redemption, c *core.Call, g *core.ShardGr
 		}
 	}
 	if rec.Customer != (coupon.ID{}) {
-		out.CustomerID = wire.Nullable(e.CustomerID(rec.Customer))
+		out.CustomerID = wire.Nullable(b.id(e, coupon.PrefixCustomer, rec.Customer))
 	}
 	if rec.Kind == shard.KindOrder {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.ID
 		return nil
 	}
-	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, look)
-	e.relateBriefly(out, rec.Campaign, e.VoucherID(rec.ID.Slot, rec.Ordinal), string(look.View.Code), new(wire.Voucher))
+	e.relateBriefly(out, rec.Campaign, b.id(e, coupon.PrefixVoucher, code.ID), b.string(code.Code), b.newVoucher())
 	return nil
 }
 
 // parentOf renders the redemption that stands for several. It is given back when all of
 // them are.
-func (e *Offers) parentOf(c *core.Call, g *core.ShardGroup, s *storedOrder, replayed bool) (*wire.Redemption, error) {
+func (e *Offers) parentOf(b *renderBuffer, c *core.Call, g *core.ShardGroup, s *storedOrder, replayed bool) (*wire.Redemption, error) {
 	order, err := s.Whole()
 	if err != nil {
 		return nil, err
 	}
 	out := new(wire.Redemption)
 	if c.Minimal && !replayed {
-		return out, e.fillBriefly(out, c, g, s.parent, order, nil, false)
+		return out, e.fillBriefly(b, out, c, g, s.parent, order, nil, false)
 	}
-	if err := e.fillFrom(out, c, g, s.parent, s.parent.Details, order, nil); err != nil {
+	if err := e.fillFrom(b, out, c, g, s.parent, s.parent.Details, order, nil); err != nil {
 		return nil, err
 	}
 	var stacked []string

@@ -58,7 +58,7 @@ func (e *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemR
 		}
 	}
 	defer r.Release()
-	return false, r.finish(&reply, err, out)
+	return false, r.finish(nil, &reply, err, out)
 }
 
 // Wave is some requests that arrived together. It must be ended.
@@ -116,10 +116,21 @@ func recovered(to Answered) {
 	}
 }
 
-// tell answers, and lets go of the redemption.
+// tell delivers the result and releases r.
 func (r *Redemption) tell(reply *shard.Reply, err error) {
-	err = r.finish(reply, err, r.Async.Out)
-	to := r.Async.To
+	e, to := r.E, r.Async.To
+	var b *renderBuffer
+	if _, ok := to.(responseBorrower); ok {
+		b = fromPool[renderBuffer](&e.renderBuffers)
+	}
+	err = r.finish(b, reply, err, r.Async.Out)
 	r.Release()
 	to.Answered(err)
+	if b != nil {
+		e.recycle(b)
+	}
 }
+
+// responseBorrower is an Answered that encodes the response before it returns and keeps no part of
+// it. Such a response may point into the request and into reused memory.
+type responseBorrower interface{ BorrowsResponse() }

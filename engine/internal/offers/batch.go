@@ -28,6 +28,7 @@ func (e *Offers) RedeemBatch(ctx context.Context, c core.Call, req *wire.BatchRe
 	}
 	n := len(req.Redemptions)
 	b := &batch{e: e, items: make([]batchItem, n), answers: make([]wire.Redemption, n)}
+	b.buffer.orders, b.buffer.vouchers = make([]wire.OrderCalculated, 0, n), make([]wire.Voucher, 0, n)
 	v := e.core.Catalog.View()
 	for i := range b.items {
 		b.items[i].r, b.items[i].err = b.resolve(c, v, &req.Redemptions[i])
@@ -58,6 +59,7 @@ type batch struct {
 	e       *Offers
 	items   []batchItem
 	answers []wire.Redemption
+	buffer  renderBuffer // owned by the response
 }
 
 // batchItem is one redemption of a batch.
@@ -180,7 +182,7 @@ func (b *batch) finish(ctx context.Context, c *core.Call, i int) wire.BatchResul
 	}
 	if it.err == nil {
 		red := &b.answers[i]
-		if it.err = it.r.render(&it.reply, red); it.err == nil {
+		if it.err = b.render(it, red); it.err == nil {
 			b.e.Metrics.redeemed(it.reply.Replayed)
 			return wire.BatchResult{Status: http.StatusOK, Redemption: red}
 		}
@@ -193,4 +195,12 @@ func (b *batch) finish(ctx context.Context, c *core.Call, i int) wire.BatchResul
 		refused = core.AsWire(c, it.err)
 	}
 	return wire.BatchResult{Status: refused.Code, Error: refused}
+}
+
+func (b *batch) render(it *batchItem, out *wire.Redemption) error {
+	rec, ok, err := b.buffer.readRecord(it.r.group, it.reply.Seq)
+	if !ok {
+		return HistoryError(it.r.C, err)
+	}
+	return it.r.render(&b.buffer, rec, it.reply.Replayed, out)
 }

@@ -30,13 +30,15 @@ type loadBuffers struct {
 	number  []byte // the order's source ID
 	command []byte // owned by the log until the commit ends
 
-	receipt shard.Record // read by readReceipt
-	record  shard.Record // of a replayed result
+	customer shard.Customer // created by the command
+	receipt  shard.Record   // read by readReceipt
+	record   shard.Record   // of a replayed result
 }
 
 // reset drops the references to a request, and any memory that an unusually large one needed.
 func (b *loadBuffers) reset() {
 	b.newCodes(0)
+	clear(b.customer.DataKey[:])
 	if cap(b.codes) > pooledCodesMax {
 		b.codes = nil
 	}

@@ -78,9 +78,10 @@ type customerChange struct {
 	drawn  bool           // the name was made up and is nobody's
 	said   *wire.Customer // what has names for the customer; nil for none
 	// from is a customer who is to be merged into this one, whoever that is.
-	from   CustomerName
-	edit   func(now *wire.Customer)
-	former formerKeys // of who is part of the customer
+	from      CustomerName
+	edit      func(now *wire.Customer)
+	former    formerKeys       // of who is part of the customer
+	unchanged decryptedProfile // the stored profile, if the change left it as it was
 }
 
 func (ch *customerChange) group() *core.ShardGroup { return ch.e.core.ShardOf(ch.name.Slot()) }
@@ -180,9 +181,10 @@ func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32,
 		return nil, 0, err
 	}
 	if len(q.Names)+len(q.Merged) == 0 && string(now.AppendProfile(nil)) == before && (ch.c.Key == "" || ch.id.Key.IsZero()) {
+		ch.unchanged = decryptedProfile{v.Profile, &now}
 		return nil, 0, nil
 	}
-	q.Profile, err = encryptedProfile(ch.c, &v.DataKey, &now, ch.former)
+	q.Profile, err = encryptedProfile(ch.c, nil, &v.DataKey, &now, ch.former)
 	return q, v.Version, err
 }
 

@@ -1,12 +1,14 @@
 package offers
 
 import (
+	"bytes"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/rand"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,17 +34,34 @@ type formerKeys [][shard.DataKeyBytes]byte
 
 var errProfile = errors.New("failed to decrypt a customer profile")
 
-func encryptProfile(key *[shard.DataKeyBytes]byte, c *wire.Customer, former formerKeys) ([]byte, error) {
+// encryptProfile encrypts a profile, reusing the memory of buf.
+func encryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer, former formerKeys) ([]byte, error) {
 	gcm, err := newGCM(key)
 	if err != nil {
 		return nil, err
 	}
-	plain := binary.AppendUvarint(former.append(nil), uint64(len(c.SourceID)))
-	plain = append(plain, c.SourceID...)
-	plain = c.AppendProfile(plain)
-	encrypted := make([]byte, gcm.NonceSize(), gcm.NonceSize()+len(plain)+gcm.Overhead())
-	rand.Read(encrypted) // never fails
-	return gcm.Seal(encrypted, encrypted, plain, nil), nil
+	n := gcm.NonceSize()
+	buf = slices.Grow(buf[:0], n)[:n]
+	rand.Read(buf) // never fails
+	buf = binary.AppendUvarint(former.append(buf), uint64(len(c.SourceID)))
+	buf = c.AppendProfile(append(buf, c.SourceID...))
+	return gcm.Seal(buf[:n], buf[:n], buf[n:], nil), nil
+}
+
+// decryptedProfile is a profile that a request has already encrypted or decrypted. The ciphertext
+// identifies its version, because each version has its own nonce.
+type decryptedProfile struct {
+	ciphertext []byte
+	customer   *wire.Customer
+}
+
+// orDecrypt returns the stored profile, decrypting it only if it differs from p.
+func (p decryptedProfile) orDecrypt(v *shard.CustomerView) (*wire.Customer, error) {
+	if p.customer != nil && bytes.Equal(p.ciphertext, v.Profile) {
+		return p.customer, nil
+	}
+	c := new(wire.Customer)
+	return c, DecryptProfile(v, c)
 }
 
 // DecryptProfile reads what encryptProfile made. c's strings belong to c.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"math"
-	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -17,12 +16,14 @@ import (
 // CustomerRef is the customer of a request: known by id, or by a name that may not have
 // been seen yet, or nobody.
 type CustomerRef struct {
-	ID     coupon.ID      // zero while unknown
-	name   CustomerName   // as the request has it
-	Source coupon.Hash    // the mark of the name; zero for nobody
-	Said   *wire.Customer // what the request says of the customer; nil for nothing new
-	Create *shard.Customer
-	group  *core.ShardGroup
+	ID        coupon.ID      // zero while unknown
+	name      CustomerName   // as the request has it
+	Source    coupon.Hash    // the mark of the name; zero for nobody
+	Said      *wire.Customer // what the request says of the customer; nil for nothing new
+	Create    *shard.Customer
+	group     *core.ShardGroup
+	decrypted decryptedProfile // set by SettleCustomer
+	spare     *shard.Customer  // memory for Create, or nil
 	// guests are customers who turn out to be the same: see customer_identity.go. They count as the
 	// customer before that is written down.
 	guests []coupon.ID
@@ -237,6 +238,7 @@ func (e *Offers) recordCustomer(ctx context.Context, c *core.Call, r *CustomerRe
 		ch.create = nil
 	}
 	id, err := ch.run(ctx)
+	r.decrypted = ch.unchanged
 	if core.IsKey(err, wire.KeyNotFound) { // forgotten since it was found
 		err = core.MissingRef(c, "customer", said.ID, "customer.id")
 	}
@@ -247,26 +249,31 @@ func (e *Offers) recordCustomer(ctx context.Context, c *core.Call, r *CustomerRe
 // further names must not be lost to another creation of the same customer; a source id alone
 // may. The first of names is r.source.
 func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
-	create := &shard.Customer{Project: c.Caller.Project, Source: r.Source, Minted: names[0].Kind != shard.NameSource,
+	create := r.spare
+	if create == nil {
+		create = new(shard.Customer)
+	}
+	*create = shard.Customer{Project: c.Caller.Project, Source: r.Source, Minted: names[0].Kind != shard.NameSource,
 		Email: names[0].Kind == shard.NameEmail, Nameless: r.nameless,
-		Fresh: r.Said.HasProfile(), Names: slices.Clone(names[1:])}
+		Fresh: r.Said.HasProfile(), Names: append(create.Names[:0], names[1:]...), Profile: create.Profile}
 	rand.Read(create.DataKey[:]) // never fails
-	said := *r.Said
-	if create.Minted {
+	said := r.Said
+	if create.Minted && said.SourceID != "" {
+		said = new(*said)
 		said.SourceID = ""
 	}
-	encrypted, err := encryptedProfile(c, &create.DataKey, &said, nil)
+	encrypted, err := encryptedProfile(c, create.Profile, &create.DataKey, said, nil)
 	if err != nil {
 		return err
 	}
 	create.Profile = encrypted
-	r.Create = create
+	r.Create, r.decrypted = create, decryptedProfile{encrypted, said}
 	return nil
 }
 
 // encryptedProfile does it for a profile that a caller sent.
-func encryptedProfile(c *core.Call, key *[shard.DataKeyBytes]byte, said *wire.Customer, former formerKeys) ([]byte, error) {
-	encrypted, err := encryptProfile(key, said, former)
+func encryptedProfile(c *core.Call, buf []byte, key *[shard.DataKeyBytes]byte, said *wire.Customer, former formerKeys) ([]byte, error) {
+	encrypted, err := encryptProfile(buf, key, said, former)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}

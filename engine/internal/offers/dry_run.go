@@ -57,8 +57,8 @@ func (co *checkout) imagine(op operation, out *wire.RedeemResponse) error {
 		out.Order = out.Redemptions[0].Order
 	} else {
 		s := &storedOrder{parent: &whole, children: children}
-		if s.orderSteps, err = readSteps(&whole, children); err == nil {
-			err = co.E.fillStack(out, co.C, co.group, s, false)
+		if s.orderSteps, err = readSteps(nil, &whole, children); err == nil {
+			err = co.E.fillStack(nil, out, co.C, co.group, s, false)
 		}
 	}
 	if err != nil {

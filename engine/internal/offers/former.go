@@ -18,25 +18,17 @@ const FormerSince = 3
 // of the old ones, and refund by them. So answers go on showing these, and requests find the records by them.
 
 // knownID is the id by which the world knows a redemption.
-func (e *Offers) knownID(rec *shard.Record) string { return e.idBefore(rec, rec.ID) }
+func (e *Offers) knownID(rec *shard.Record) string { return e.RedemptionID(formerID(rec, rec.ID)) }
 
 // backOf is knownID of the redemption that a rollback gave back: the record of the rollback has its former id, too.
-func (e *Offers) backOf(rec *shard.Record) string { return e.idBefore(rec, rec.Ref) }
+func (e *Offers) backOf(rec *shard.Record) string { return e.RedemptionID(formerID(rec, rec.Ref)) }
 
-func (e *Offers) idBefore(rec *shard.Record, now coupon.ID) string {
+// formerID returns the ID that a record had before a restore, or else current.
+func formerID(rec *shard.Record, current coupon.ID) coupon.ID {
 	if ids, n := rec.Former(); n > 0 {
-		now = ids[0]
+		return ids[0]
 	}
-	return e.RedemptionID(now)
-}
-
-// appendKnownID is knownID for a redemption that has happened.
-func (e *Offers) appendKnownID(dst []byte, rec *shard.Record) []byte {
-	id := rec.ID
-	if ids, n := rec.Former(); n > 0 {
-		id = ids[0]
-	}
-	return e.core.Secret.AppendID(dst, coupon.PrefixRedemption, id)
+	return current
 }
 
 // withFormer adds the ids from before the restore to the details of what a list brings back.

@@ -141,8 +141,15 @@ func NewestRollback(g *core.ShardGroup, red, rec *shard.Record) (bool, error) {
 // NewestReversal is NewestRollback also for the newest return of goods (KindReturn) that a
 // redemption or an order sold.
 func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
-	if g.State.NewestReversal(kind, red.ID, rec) {
+	ok, err := storedReversal(g, kind, red, rec)
+	if ok {
 		g.Show(rec)
+	}
+	return ok, err
+}
+
+func storedReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
+	if g.State.NewestReversal(kind, red.ID, rec) {
 		return true, nil
 	}
 	if archived, _ := g.State.Archived(); red.Seq > archived {
@@ -156,11 +163,7 @@ func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record)
 		var back shard.Record
 		return shard.DecodeRecord(b, &back) == nil && back.Kind == kind && back.Ref == red.ID
 	})
-	ok, err := old(b, err, rec)
-	if ok {
-		g.Show(rec)
-	}
-	return ok, err
+	return old(b, err, rec)
 }
 
 // ReplayChunk completes the answer to a chunk that was applied before: its record may

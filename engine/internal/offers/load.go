@@ -76,7 +76,9 @@ func (ld *loader) findCustomer() error {
 	if err != nil {
 		return err
 	}
-	if ld.customer = customer; ld.group != nil {
+	ld.customer = customer
+	ld.customer.spare = &ld.buf.customer
+	if ld.group != nil {
 		ld.customer.createdWith(ld.E, ld.group)
 	}
 	return nil

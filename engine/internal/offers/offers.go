@@ -43,18 +43,18 @@ type Offers struct {
 	Rewards      core.DocumentCache[RewardContent]
 	LoyaltyTiers core.DocumentCache[LoyaltyTierContent]
 
-	CodePools                           codePools
-	kept                                core.DocumentCache[keptContent]
-	Zones                               zones
-	checkouts, redemptions, evaluations sync.Pool
-	liveViews                           liveViews
-	codeSums                            codeSums
-	typos                               typos
-	shopperLanguages                    map[string]*shopperLanguage
-	GiveBacks                           giveBacks
-	RecentEdits                         recentEdits
-	sparing                             atomic.Bool // see sparesOrders
-	exclusives                          exclusiveCampaigns
+	CodePools                                          codePools
+	kept                                               core.DocumentCache[keptContent]
+	Zones                                              zones
+	checkouts, redemptions, evaluations, renderBuffers sync.Pool
+	liveViews                                          liveViews
+	codeSums                                           codeSums
+	typos                                              typos
+	shopperLanguages                                   map[string]*shopperLanguage
+	GiveBacks                                          giveBacks
+	RecentEdits                                        recentEdits
+	sparing                                            atomic.Bool // see sparesOrders
+	exclusives                                         exclusiveCampaigns
 }
 
 // New returns offers that have opened nothing yet.

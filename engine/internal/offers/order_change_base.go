@@ -252,7 +252,7 @@ func (x *replacement) base(told *storedOrder, returned int64) (*wire.Order, erro
 		out.Items, out.Amount = newest.bought(), wire.Some(newest.Order.Amount)
 	}
 	if sale := x.order.Sale; sale != nil {
-		head, _ := orderHead(sale)
+		head, _ := orderHead(nil, sale)
 		items, amount, err := x.order.written()
 		if err != nil {
 			return nil, err

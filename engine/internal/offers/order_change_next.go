@@ -97,9 +97,9 @@ func (in *input) withOrderName(details []byte) []byte {
 
 // answerChange renders a change from its records.
 func (e *Offers) answerChange(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
-	s, err := readOrder(g, rec)
+	s, err := readOrder(nil, g, rec)
 	if err == nil {
-		err = e.fillStack(out, c, g, s, replayed)
+		err = e.fillStack(nil, out, c, g, s, replayed)
 	}
 	if err != nil {
 		return core.AsWire(c, err)

@@ -98,7 +98,7 @@ func (o *ShopOrder) said() (*wire.Order, coupon.ID, error) {
 		}
 		return o.saidRedeeming()
 	}
-	head, _ := orderHead(o.Sale)
+	head, _ := orderHead(nil, o.Sale)
 	items, amount, err := o.written()
 	return &wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Items: items, Metadata: head.Metadata,
 		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err

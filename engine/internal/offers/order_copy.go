@@ -24,7 +24,7 @@ type orderTerms struct {
 
 func (o *ShopOrder) termsOf(rec *shard.Record) (t orderTerms, err error) {
 	items, err := storedItems(rec)
-	head, _ := orderHead(rec)
+	head, _ := orderHead(nil, rec)
 	t = orderTerms{Status: head.Status, Currency: head.Currency, Amount: rec.Order, Items: wire.AppendItems(nil, items)}
 	if t.Status == "" {
 		t.Status = orderCreated

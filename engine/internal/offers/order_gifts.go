@@ -80,7 +80,7 @@ func (o *ShopOrder) showAdded(out *wire.OrderCalculated, shown *RedeemedOn) erro
 			if d := s.Steps[k].Discount; d == nil || !d.OfGoods || s.costOfAdded(k, own, true) == 0 {
 				continue
 			}
-			then, _, err := orderFor(on.G, &on.Rec)
+			then, _, err := orderFor(nil, on.G, &on.Rec)
 			if err != nil || then == nil {
 				return errors.Join(node.ErrHistory, err)
 			}

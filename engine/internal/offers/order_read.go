@@ -223,7 +223,7 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 		if err != nil {
 			return err
 		}
-		order, _, err := orderFor(b.on.G, &b.on.Rec)
+		order, _, err := orderFor(nil, b.on.G, &b.on.Rec)
 		if err != nil {
 			return err
 		}
@@ -235,7 +235,7 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 			return err
 		}
 	} else {
-		head, _ := orderHead(o.Sale)
+		head, _ := orderHead(nil, o.Sale)
 		*out = head
 		items, amount, err := o.written()
 		if err != nil {
@@ -246,7 +246,8 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 		plain.Order, plain.Discount, plain.Applied, plain.Lines = amount, 0, 0, nil
 		discountLines(&plain, items, &res)
 		for i := range items {
-			out.Items = append(out.Items, calculatedItem(&items[i], &res.Lines[i]))
+			out.Items = append(out.Items, wire.OrderItemCalculated{})
+			fillItem(&out.Items[len(out.Items)-1], &items[i], &res.Lines[i])
 		}
 		out.Amount, out.InitialAmount = amount, wire.Some(amount)
 		if len(o.Redemptions) == 0 {

@@ -18,7 +18,7 @@ func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 	case 0:
 		return nil, nil
 	case 1:
-		then, _, err := orderFor(standing[0].G, &standing[0].Rec)
+		then, _, err := orderFor(nil, standing[0].G, &standing[0].Rec)
 		return then, err
 	}
 	var base *soldOnOrder

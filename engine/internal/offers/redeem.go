@@ -46,7 +46,7 @@ func (e *Offers) Redeem(ctx context.Context, c core.Call, req *wire.RedeemReques
 		return r.failed(err)
 	}
 	reply, err := r.Run(ctx)
-	return r.finish(&reply, err, out)
+	return r.finish(nil, &reply, err, out)
 }
 
 // Begin resolves the codes, the customer and the idempotency key.
@@ -155,15 +155,19 @@ func (r *Redemption) Settle(ctx context.Context, reply *shard.Reply) (done bool,
 	return true, r.declineError(reply, err)
 }
 
-// finish renders the response and records metrics.
-func (r *Redemption) finish(reply *shard.Reply, err error, out *wire.RedeemResponse) error {
+// finish renders the response, into b unless it is nil, and records metrics.
+func (r *Redemption) finish(b *renderBuffer, reply *shard.Reply, err error, out *wire.RedeemResponse) error {
 	decided := time.Now()
 	defer r.E.Metrics.stages(r, decided)
 	if err != nil {
 		return r.failed(err)
 	}
 	r.E.Metrics.redeemed(reply.Replayed)
-	err = r.Answer(reply, out)
+	if b != nil {
+		err = r.lend(b, reply, out)
+	} else {
+		err = r.Answer(reply, out)
+	}
 	r.E.Metrics.replied(decided)
 	return err
 }

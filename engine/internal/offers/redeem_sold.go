@@ -49,7 +49,7 @@ func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemReq
 	defer r.Release()
 	reply, err := r.runSold(ctx)
 	if err != nil || reply.Outcome == coupon.OK {
-		err = r.finish(&reply, err, out)
+		err = r.finish(nil, &reply, err, out)
 	} else {
 		if first {
 			_ = r.failed(r.declineError(&reply, nil)) // it is counted, and the caller gets no error

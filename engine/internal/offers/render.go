@@ -2,6 +2,7 @@ package offers
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -22,22 +23,22 @@ func (e *Offers) redemptionOf(c *core.Call, g *core.ShardGroup, rec *shard.Recor
 
 // fillRedemption renders into out. look is memory to look at the code with.
 func (e *Offers) fillRedemption(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, look *shard.Look) error {
-	order, said, err := orderFor(g, rec)
+	order, said, err := orderFor(nil, g, rec)
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	return e.fillFrom(out, c, g, rec, said, order, look)
+	return e.fillFrom(nil, out, c, g, rec, said, order, look)
 }
 
 // fillFrom renders a redemption whose request and order are known. said are the details that
 // has what the request said.
-func (e *Offers) fillFrom(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, said []byte, order *wire.OrderCalculated, look *shard.Look) error {
+func (e *Offers) fillFrom(b *renderBuffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, said []byte, order *wire.OrderCalculated, look *shard.Look) error {
 	v := e.core.Catalog.View()
 	*out = wire.Redemption{
-		ID: e.idAndOrder(rec, order), Object: "redemption", Date: wire.Time(HappenedAt(rec)), Past: rec.IsPast(),
-		TrackingID: wire.Nullable(shard.DetailOf(said, shard.TagTracking)),
-		Metadata:   MetadataOr(shard.DetailOf(said, shard.TagMetadata)),
-		Parent:     wire.Nullable(e.RedemptionID(rec.Ref)),
+		ID: e.idAndOrder(b, rec, order), Object: "redemption", Date: wire.Time(HappenedAt(rec)), Past: rec.IsPast(),
+		TrackingID: wire.Nullable(b.string(shard.DetailOf(said, shard.TagTracking))),
+		Metadata:   b.metadata(shard.DetailOf(said, shard.TagMetadata)),
+		Parent:     wire.Nullable(b.id(e, coupon.PrefixRedemption, rec.Ref)),
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: e.Channel(c, v, rec.Actor),
 		Order:   order,
@@ -48,8 +49,8 @@ func (e *Offers) fillFrom(out *wire.Redemption, c *core.Call, g *core.ShardGroup
 		return HistoryError(c, err)
 	}
 	if rec.Customer != (coupon.ID{}) {
-		out.CustomerID = wire.Nullable(e.CustomerID(rec.Customer))
-		out.Customer = e.SimpleCustomer(rec.Project, rec.Customer)
+		out.Customer = e.renderCustomer(b, rec.Project, rec.Customer)
+		out.CustomerID = wire.Nullable(out.Customer.ID)
 		if order != nil {
 			order.CustomerID = out.CustomerID
 		}
@@ -62,26 +63,23 @@ func (e *Offers) fillFrom(out *wire.Redemption, c *core.Call, g *core.ShardGroup
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
 		return nil
 	}
-	out.RelatedObjectType, out.RelatedObjectID = "voucher", e.VoucherID(rec.ID.Slot, rec.Ordinal)
-	out.Voucher = e.voucherThen(v, g, rec, look)
+	out.RelatedObjectType = "voucher"
+	out.Voucher = e.voucherThen(b, v, g, rec, look)
+	if out.Voucher != nil {
+		out.RelatedObjectID = out.Voucher.ID
+	}
 	if out.LoyaltyCard != nil && shard.HasField(rec.Details, shard.TagReward) {
 		out.Reward = e.RewardOf(v, rec)
 	}
 	return nil
 }
 
-// idAndOrder is the public id of a redemption, in one string with that of its order. An order
-// that has one by the caller's word keeps that.
-func (e *Offers) idAndOrder(rec *shard.Record, order *wire.OrderCalculated) string {
-	if order == nil || order.ID != "" || rec.ID.Seq == 0 {
-		return e.knownID(rec)
+// idAndOrder returns the public ID of a redemption, and sets its order's unless the caller gave one.
+func (e *Offers) idAndOrder(b *renderBuffer, rec *shard.Record, order *wire.OrderCalculated) string {
+	if order != nil && order.ID == "" && rec.ID.Seq != 0 {
+		order.ID = b.id(e, coupon.PrefixOrder, rec.OrderID())
 	}
-	var stack [64]byte
-	b := e.appendKnownID(stack[:0], rec)
-	end := len(b)
-	both := string(e.core.Secret.AppendID(b, coupon.PrefixOrder, rec.OrderID()))
-	order.ID = both[end:]
-	return both[:end]
+	return b.id(e, coupon.PrefixRedemption, formerID(rec, rec.ID))
 }
 
 // fillAmount renders what was taken from a card. Nothing else has an amount: what a
@@ -99,7 +97,7 @@ func (e *Offers) rolledBack(g *core.ShardGroup, rec *shard.Record, out *wire.Red
 		return nil // it never happened
 	}
 	var back shard.Record
-	if ok, err := NewestRollback(g, rec, &back); !ok {
+	if ok, err := storedReversal(g, shard.KindRollback, rec, &back); !ok {
 		return err
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
@@ -140,38 +138,51 @@ func (e *Offers) Channel(c *core.Call, v catalog.View, actor uint32) wire.Channe
 	return ch
 }
 
-// SimpleCustomer is what answers show of a customer. One who was forgotten has
-// only the id left.
+// SimpleCustomer renders the summary of a customer. An erased customer has only an ID.
 func (e *Offers) SimpleCustomer(project uint32, id coupon.ID) *wire.SimpleCustomer {
-	out := &wire.SimpleCustomer{ID: e.CustomerID(id), Object: "customer"}
-	var v shard.CustomerView
-	var c wire.Customer
-	if e.core.ShardOf(id.Slot).State.Customer(project, id, &v) && DecryptProfile(&v, &c) == nil {
-		out.SourceID, out.Name, out.Email, out.Metadata = c.SourceID, c.Name, c.Email, MetadataOr(c.Metadata)
+	return e.renderCustomer(nil, project, id)
+}
+
+func (e *Offers) renderCustomer(b *renderBuffer, project uint32, id coupon.ID) *wire.SimpleCustomer {
+	out, v := b.newCustomer()
+	*out = wire.SimpleCustomer{ID: b.id(e, coupon.PrefixCustomer, id), Object: "customer"}
+	if !e.core.ShardOf(id.Slot).State.Customer(project, id, v) {
+		return out
+	}
+	var known decryptedProfile
+	if b != nil {
+		known = b.profile
+	}
+	if c, err := known.orDecrypt(v); err == nil {
+		out.SourceID, out.Name, out.Email, out.Metadata = c.SourceID, c.Name, c.Email, b.metadata(c.Metadata)
 	}
 	return out
 }
 
 // OrderOf renders the order of a redemption's record; nil when it had none.
-func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) {
-	out, has := orderHead(rec)
+func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) { return renderOrder(nil, rec) }
+
+func renderOrder(b *renderBuffer, rec *shard.Record) (*wire.OrderCalculated, error) {
+	head, has := orderHead(b, rec)
 	if !has {
 		return nil, nil
 	}
-	items, err := storedItems(rec)
+	items, err := b.orderLines(rec)
 	if err != nil {
 		return nil, err
 	}
-	var res promo.Result
+	out, res := b.newOrder(), b.scratchResult()
+	*out = head
 	if rec.IsDiscount() {
-		discountLines(rec, items, &res)
+		discountLines(rec, items, res)
 	} else {
-		giftLines(rec, items, &res)
+		giftLines(rec, items, res)
 	}
-	fillOrder(&out, &res)
-	takeOff(&out, takenBefore(rec))
+	fillOrder(out, res)
+	takeOff(out, takenBefore(rec))
+	out.Items = b.newItems(len(items))
 	for i := range items {
-		out.Items = append(out.Items, calculatedItem(&items[i], &res.Lines[i]))
+		fillItem(&out.Items[i], &items[i], &res.Lines[i])
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.AppliedPaymentAmount = shownPayment(out.TotalAppliedDiscountAmount)
@@ -179,18 +190,18 @@ func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) {
 			out.Items[i].AppliedPaymentAmount = shownPayment(out.Items[i].TotalAppliedDiscountAmount.Value)
 		}
 	}
-	return &out, nil
+	return out, nil
 }
 
 // orderHead is what a record has of an order besides amounts and lines; false when there
 // was no order.
-func orderHead(rec *shard.Record) (wire.OrderCalculated, bool) {
+func orderHead(b *renderBuffer, rec *shard.Record) (wire.OrderCalculated, bool) {
 	status := shard.DetailOf(rec.Details, shard.TagOrderStatus)
 	return wire.OrderCalculated{
-		ID:       string(shard.DetailOf(rec.Details, shard.TagOrderID)),
-		SourceID: string(shard.DetailOf(rec.Details, shard.TagOrderSource)), Status: string(status),
+		ID:       b.string(shard.DetailOf(rec.Details, shard.TagOrderID)),
+		SourceID: b.string(shard.DetailOf(rec.Details, shard.TagOrderSource)), Status: b.string(status),
 		Currency: currencyShown(rec),
-		Metadata: MetadataOr(shard.DetailOf(rec.Details, shard.TagOrderMetadata)),
+		Metadata: b.metadata(shard.DetailOf(rec.Details, shard.TagOrderMetadata)),
 		Past:     rec.IsPast(), Object: "order",
 	}, status != nil
 }
@@ -216,7 +227,7 @@ func giftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
 // discountLines reads the discount back from the record, where it was written
 // line by line.
 func discountLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
-	*res = promo.Result{HasOrder: true, Amount: rec.Order, InitialAmount: rec.Order,
+	*res = promo.Result{Lines: slices.Grow(res.Lines[:0], len(items)), HasOrder: true, Amount: rec.Order, InitialAmount: rec.Order,
 		DiscountAmount: rec.Discount, TotalDiscountAmount: rec.Applied,
 		ItemsDiscountAmount:   rec.Applied - rec.Discount,
 		AppliedDiscountAmount: rec.Discount, TotalAppliedDiscountAmount: rec.Applied,
@@ -250,10 +261,11 @@ func fillOrder(out *wire.OrderCalculated, r *promo.Result) {
 	}
 }
 
-// calculatedItem renders a line. Its applied discount is its own: clients add the order's to
+// fillItem renders a line. Its applied discount is its own: clients add the order's to
 // those of the lines. The total one has the line's share of the order's, too.
-func calculatedItem(it *wire.OrderItem, l *promo.Line) wire.OrderItemCalculated {
-	out := wire.OrderItemCalculated{OrderItem: *it, Object: "order_item"}
+func fillItem(out *wire.OrderItemCalculated, it *wire.OrderItem, l *promo.Line) {
+	out.OrderItem = *it
+	out.Object, out.AppliedPaymentAmount = "order_item", wire.Opt[int64]{}
 	named := &out.Product
 	if it.RelatedObject == "sku" {
 		named = &out.SKU
@@ -265,5 +277,4 @@ func calculatedItem(it *wire.OrderItem, l *promo.Line) wire.OrderItemCalculated 
 	out.AppliedDiscountAmount = wire.Some(l.DiscountAmount)
 	out.TotalAppliedDiscountAmount = wire.Some(l.TotalDiscountAmount())
 	out.SubtotalAmount = wire.Some(l.SubtotalAmount())
-	return out
 }

@@ -12,7 +12,7 @@ import (
 // after it, and the discount and the limits of then, so that a retry shows what the first answer showed. What describes the
 // voucher and decides nothing any more is in no record: metadata, dates, category,
 // information and holder are those of now. l is memory to look with.
-func (e *Offers) voucherThen(v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) *wire.Voucher {
+func (e *Offers) voucherThen(b *renderBuffer, v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) *wire.Voucher {
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, l)
 	if !l.View.Found {
 		return nil
@@ -26,7 +26,7 @@ func (e *Offers) voucherThen(v catalog.View, g *core.ShardGroup, rec *shard.Reco
 		l.View.Disabled, l.View.Deleted = rec.Flags&shard.RecordOff != 0, rec.Flags&shard.RecordGone != 0
 	}
 	termsThen(v.Campaign(l.View.Campaign), rec, &l.View)
-	out := e.RenderVoucher(v, &l.View)
+	out := e.renderVoucher(b, v, &l.View)
 	if int64(out.UpdatedAt) > rec.Stamp {
 		out.UpdatedAt = 0
 	}
@@ -60,14 +60,22 @@ func withoutSums(out *wire.Voucher) {
 
 // RenderVoucher renders a code. It copies what it shows.
 func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher {
-	id := e.VoucherID(code.Slot, code.Ordinal)
-	out := &wire.Voucher{
-		ID: id, Code: string(code.Code),
-		Category: string(code.Category), Type: wire.VoucherDiscount, Active: !code.Disabled,
-		AdditionalInfo: string(code.Info), IsReferralCode: code.Referral, Metadata: MetadataOr(append([]byte(nil), code.Metadata...)),
+	return e.renderVoucher(nil, v, code)
+}
+
+func (e *Offers) renderVoucher(b *renderBuffer, v catalog.View, code *shard.CodeView) *wire.Voucher {
+	id := b.id(e, coupon.PrefixVoucher, e.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal))
+	lists := b.newVoucherLists()
+	lists.assignments = *wire.NoAssignments()
+	lists.publish = wire.PublishSummary{Object: "list", URL: b.voucherURL(id, "/publications?page=1&limit=10")}
+	lists.redemption = redemptionSummary(b.voucherURL(id, "/redemption?page=1&limit=10"), code)
+	out := b.newVoucher()
+	*out = wire.Voucher{
+		ID: id, Code: b.string(code.Code),
+		Category: b.string(code.Category), Type: wire.VoucherDiscount, Active: !code.Disabled,
+		AdditionalInfo: b.string(code.Info), IsReferralCode: code.Referral, Metadata: b.metadata(code.Metadata),
 		HasPIN: !code.PIN.IsZero(), Deleted: code.Deleted, CreatedAt: wire.Time(code.Created), UpdatedAt: wire.Time(code.Updated),
-		ValidationAssignment: wire.NoAssignments(), Object: "voucher",
-		Publish: &wire.PublishSummary{Object: "list", URL: "/v1/vouchers/" + id + "/publications?page=1&limit=10"},
+		ValidationAssignment: &lists.assignments, Publish: &lists.publish, Redemption: &lists.redemption, Object: "voucher",
 	}
 	if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
 		out.HolderID = e.CustomerID(code.Holder)
@@ -86,7 +94,6 @@ func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Vouch
 	}
 	out.CategoryID = categoryID(v, code.Project, out.Category)
 	e.renderOwnTerms(v, out, code, c)
-	out.Redemption = redemptionSummary(out.ID, code)
 	if code.InPoints() {
 		out.Type, out.LoyaltyCard = wire.VoucherLoyalty, e.loyaltyCardOf(v, code)
 		out.Redemption.RedeemedPoints = wire.Some(code.Issued - code.Balance)
@@ -99,7 +106,7 @@ func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Vouch
 		return out
 	}
 	if d, ok := e.discounts.of(c, code); ok {
-		out.Discount = d.Shown()
+		out.Discount = b.showDiscount(d)
 	}
 	return out
 }
@@ -119,9 +126,9 @@ func ownDates(code *shard.CodeView, c *catalog.Campaign) (start, end wire.Time) 
 	return start, end
 }
 
-func redemptionSummary(id string, code *shard.CodeView) *wire.RedemptionSummary {
-	out := &wire.RedemptionSummary{Object: "list", RedeemedQuantity: code.Used, LockedQuantity: wire.Some(code.Reserved),
-		URL: "/v1/vouchers/" + id + "/redemption?page=1&limit=10", Quantity: wire.Cleared[int64]()}
+func redemptionSummary(url string, code *shard.CodeView) wire.RedemptionSummary {
+	out := wire.RedemptionSummary{Object: "list", RedeemedQuantity: code.Used, LockedQuantity: wire.Some(code.Reserved),
+		URL: url, Quantity: wire.Cleared[int64]()}
 	if code.Limit != shard.Unlimited {
 		out.Quantity = wire.Some(code.Limit)
 	}

@@ -28,7 +28,7 @@ func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*storedOrder, err
 	case !ok || rec.Project != project:
 		return nil, err
 	case rec.Kind == shard.KindOrder:
-		return readOrder(g, rec)
+		return readOrder(nil, g, rec)
 	case rec.Kind == shard.KindRedeem:
 		s := &storedOrder{parent: rec, children: []shard.Record{*rec}}
 		s.orderSteps, err = ReadAlone(rec)
@@ -40,7 +40,7 @@ func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*storedOrder, err
 // ReadAlone reads the order of a code that was redeemed alone, and its step, from the one
 // record that it left: what readSteps does for several.
 func ReadAlone(rec *shard.Record) (s orderSteps, err error) {
-	s.head, s.has = orderHead(rec)
+	s.head, s.has = orderHead(nil, rec)
 	s.before, s.pays = takenBefore(rec), paymentsOf([]shard.Record{*rec})
 	if s.items, err = storedItems(rec); err != nil {
 		return s, err

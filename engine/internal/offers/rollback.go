@@ -273,14 +273,14 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
 	} else {
 		out.RelatedObjectType, out.RelatedObjectID = "voucher", e.VoucherID(rec.ID.Slot, rec.Ordinal)
-		out.Voucher = e.voucherThen(v, g, rec, new(shard.Look))
+		out.Voucher = e.voucherThen(nil, v, g, rec, new(shard.Look))
 	}
 	var red shard.Record
 	switch ok, err := Event(g, rec.Ref, &red); {
 	case err != nil:
 		return nil, HistoryError(c, err)
 	case ok:
-		order, _, err := orderFor(g, &red)
+		order, _, err := orderFor(nil, g, &red)
 		if err != nil {
 			return nil, core.AsWire(c, err)
 		}
@@ -349,11 +349,11 @@ func (e *Offers) entry(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wi
 		r, err := e.returnOf(c, g, rec)
 		return &wire.RedemptionEntry{Return: r}, err
 	case shard.KindOrder:
-		s, err := readOrder(g, rec)
+		s, err := readOrder(nil, g, rec)
 		if err != nil {
 			return nil, HistoryError(c, err)
 		}
-		r, err := e.parentOf(c, g, s, true)
+		r, err := e.parentOf(nil, c, g, s, true)
 		return &wire.RedemptionEntry{Redemption: r}, err
 	}
 	r, err := e.redemptionOf(c, g, rec)

@@ -76,8 +76,12 @@ func (p *redeemable) followSchedule(ld *loader) {
 }
 
 // ScheduleShown is a schedule in the words of the API.
-func ScheduleShown(text json.RawMessage) (w wire.Schedule) {
-	if len(text) > 0 && json.Unmarshal(text, &w) != nil {
+func ScheduleShown(text json.RawMessage) wire.Schedule {
+	if len(text) == 0 {
+		return wire.Schedule{}
+	}
+	var w wire.Schedule
+	if json.Unmarshal(text, &w) != nil {
 		return wire.Schedule{}
 	}
 	return w

@@ -1,6 +1,8 @@
 package offers
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -16,6 +18,7 @@ type orderSteps struct {
 	Steps  []promo.Step
 	before int64 // taken off by earlier requests
 	pays   payments
+	buffer *renderBuffer
 	head   wire.OrderCalculated // what does not depend on the codes
 }
 
@@ -81,7 +84,7 @@ func (s *orderSteps) after(n int) (*wire.OrderCalculated, error) {
 		if i < len(last.Lines) {
 			off = last.Lines[i]
 		}
-		if last.Items != 0 { // else it is the line's share of what the order got off, see calculatedItem
+		if last.Items != 0 { // else it is the line's share of what the order got off, see fillItem
 			own = off
 		}
 		out.Items[i].AppliedDiscountAmount, out.Items[i].TotalAppliedDiscountAmount = wire.Some(own), wire.Some(off)
@@ -97,23 +100,26 @@ func (s *orderSteps) show(n int) (*wire.OrderCalculated, error) {
 	if !s.has {
 		return nil, nil
 	}
-	var res promo.Result
-	if refusal := promo.Replay(&s.Order, s.Steps[:n], &res); refusal != coupon.OK {
+	res := s.buffer.scratchResult()
+	if refusal := promo.Replay(&s.Order, s.Steps[:n], res); refusal != coupon.OK {
 		return nil, errSteps
 	}
-	out := s.head
-	fillOrder(&out, &res)
-	takeOff(&out, s.before)
-	items := keptItems(s.items, &res)
+	out := s.buffer.newOrder()
+	*out = s.head
+	fillOrder(out, res)
+	takeOff(out, s.before)
+	items := keptItems(s.items, res)
+	out.Items = s.buffer.newItems(len(items))
 	for i := range items {
-		out.Items = append(out.Items, calculatedItem(&items[i], &res.Lines[i]))
+		fillItem(&out.Items[i], &items[i], &res.Lines[i])
 	}
-	s.showPayments(&out, 0, n)
-	return &out, nil
+	s.showPayments(out, 0, n)
+	return out, nil
 }
 
 // readSteps reads an order from its own record and those of its codes.
-func readSteps(parent *shard.Record, children []shard.Record) (s orderSteps, err error) {
+func readSteps(b *renderBuffer, parent *shard.Record, children []shard.Record) (s orderSteps, err error) {
+	s.buffer = b
 	s.Steps = make([]promo.Step, 0, len(children))
 	for i := range children {
 		step, _, err := promo.DecodeStep(shard.DetailOf(children[i].Details, shard.TagStep))
@@ -122,12 +128,13 @@ func readSteps(parent *shard.Record, children []shard.Record) (s orderSteps, err
 		}
 		s.Steps = append(s.Steps, step)
 	}
-	s.head, s.has = orderHead(parent)
+	s.head, s.has = orderHead(b, parent)
 	s.before, s.pays = takenBefore(parent), paymentsOf(children)
-	if s.items, err = storedItems(parent); err != nil {
+	if s.items, err = b.orderLines(parent); err != nil {
 		return s, err
 	}
 	s.Order = promo.Order{Amount: parent.Order, HasAmount: true}
+	s.Order.Items = slices.Grow(s.Order.Items, len(s.items))
 	for i := range s.items {
 		s.Order.Items = append(s.Order.Items, toItem(&s.items[i]))
 	}

@@ -79,7 +79,7 @@ func (e *Offers) tellHolder(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 			return HistoryError(c, err)
 		}
 	}
-	if order, ok := orderHead(sale); ok {
+	if order, ok := orderHead(nil, sale); ok {
 		out.Order = &wire.OrderRef{ID: order.ID, SourceID: wire.Nullable(order.SourceID)}
 	}
 	if _, reward := rewardFor(v, paid); reward != nil {

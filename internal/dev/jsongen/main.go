@@ -48,13 +48,11 @@ func run(dir, out string, roots []string) error {
 			return fmt.Errorf("%s is no struct of the package and has no append", name)
 		}
 		if i < len(roots) {
-			g.printf("\n// AppendJSON appends v as JSON.\nfunc (v *%s) AppendJSON(dst []byte) []byte {\nw := writer{dst}\nv.append(&w)\nreturn w.buf\n}\n", name)
+			g.printf("\n// AppendJSON appends v as JSON.\nfunc (v *%s) AppendJSON(dst []byte) []byte {\nw := writer{buf: dst}\nv.append(&w)\nreturn w.buf\n}\n", name)
 		}
-		g.printf("\nfunc (v *%s) append(w *writer) {\nw.open()\n", name)
-		if err := g.fields(g.structs[name]); err != nil {
-			return fmt.Errorf("%s: %w", name, err)
-		}
-		g.printf("w.close()\n}\n")
+		g.printf("\nfunc (v *%s) append(w *writer) {\nb, start := w.buf, len(w.buf)\n", name)
+		g.fields(g.structs[name])
+		g.printf("w.buf = closeObject(b, start)\n}\n")
 	}
 	source, err := format.Source(g.out.Bytes())
 	if err != nil {
@@ -100,12 +98,10 @@ func (g *generator) read(path string) error {
 	return nil
 }
 
-func (g *generator) fields(s *ast.StructType) error {
+func (g *generator) fields(s *ast.StructType) {
 	for _, field := range s.Fields.List {
 		if len(field.Names) == 0 {
-			if err := g.fields(g.structs[types.ExprString(field.Type)]); err != nil {
-				return err
-			}
+			g.fields(g.structs[types.ExprString(field.Type)])
 			continue
 		}
 		var tag reflect.StructTag
@@ -116,51 +112,37 @@ func (g *generator) fields(s *ast.StructType) error {
 		if name == "" || name == "-" {
 			continue
 		}
-		if err := g.field(name, "v."+field.Names[0].Name, types.ExprString(field.Type), omit != "", tag.Get("none")); err != nil {
-			return fmt.Errorf("%s: %w", name, err)
-		}
+		g.field(name, "v."+field.Names[0].Name, types.ExprString(field.Type), omit != "", tag.Get("none"))
 	}
-	return nil
 }
 
-// verbs are the methods of writer for types that it knows: for a field that is always there, and for
-// one that may be left out.
-var verbs = map[string][2]string{
-	"string":       {"str", "optStr"},
-	"*string":      {"", "optStrAt"},
-	"Nullable":     {"nullStr"},
-	"int64":        {"int", "nonZero"},
-	"bool":         {"bool", "ifTrue"},
-	"Time":         {"time", "optTime"},
-	"Raw":          {"raw", "optRaw"},
-	"Opt[int64]":   {"nullInt", "optInt"},
-	"Opt[bool]":    {"", "optBool"},
-	"Opt[Percent]": {"", "optPercent"},
-	"[]string":     {"strings", "optStrings"},
-	"[]int64":      {"", "optInts"},
-	"*[]int64":     {"", "optIntsAt"},
-	"[]Raw":        {"raws"},
+// scalars lists the types with a handwritten encoder: the function that appends a value, and the
+// condition under which an optional field is present.
+var scalars = map[string]struct{ append, present string }{
+	"string":       {"appendString", `%s != ""`},
+	"Nullable":     {"appendNullable", `%s != ""`},
+	"int64":        {"appendInt", "%s != 0"},
+	"bool":         {"appendBool", "%s"},
+	"Time":         {"appendQuotedTime", "%s != 0"},
+	"Raw":          {"appendRaw", "len(%s) > 0"},
+	"Opt[int64]":   {"appendOptInt", "%s.Set"},
+	"Opt[bool]":    {"appendOptBool", "%[1]s.Set && !%[1]s.Null"},
+	"Opt[Percent]": {"appendOptPercent", "%[1]s.Set && !%[1]s.Null"},
+	"[]string":     {"appendStrings", "len(%s) > 0"},
+	"[]int64":      {"appendInts", "len(%s) > 0"},
+	"[]Raw":        {"appendRaws", "len(%s) > 0"},
 }
 
 // field writes one field; v is the expression of its value.
-func (g *generator) field(name, v, typ string, optional bool, none string) error {
+func (g *generator) field(name, v, typ string, optional bool, none string) {
 	switch {
 	case typ == "int":
 		typ, v = "int64", "int64("+v+")"
 	case none == "text":
 		typ, v = "string", "string("+v+")"
 	}
-	if verb, ok := verbs[typ]; ok {
-		method := verb[0]
-		if optional {
-			method = verb[1]
-		}
-		if method == "" {
-			return fmt.Errorf("writer has no method for %s, optional: %v", typ, optional)
-		}
-		g.printf("w.%s(%q, %s)\n", method, name, v)
-		return nil
-	}
+	// Every field starts with a comma, so the prefix is one constant. See closeObject in wire.
+	prefix := fmt.Sprintf("append(b, `,%q:`...)", name)
 	mayBeNull := typ[0] == '*' || none == "null"
 	switch {
 	case optional && none == "absent": // an empty list is written
@@ -168,44 +150,51 @@ func (g *generator) field(name, v, typ string, optional bool, none string) error
 	case optional:
 		g.printf("if %s {\n", g.present(v, typ))
 	case mayBeNull:
-		g.printf("if %s == nil {\nw.null(%q)\n} else {\n", v, name)
+		g.printf("if %s == nil {\nb = append(b, `,%q:null`...)\n} else {\n", v, name)
 	}
-	if err := g.value(name, v, strings.TrimPrefix(typ, "*")); err != nil {
-		return err
-	}
+	g.value(prefix, v, typ)
 	if optional || mayBeNull {
 		g.printf("}\n")
 	}
-	return nil
 }
 
-// value writes a field that is there: a list, a map, or an object by its append.
-func (g *generator) value(name, v, typ string) error {
-	if _, ok := verbs[typ]; ok {
-		return g.field(name, "*"+v, typ, false, "")
+// value writes a field that is present. prefix is the expression that appends its name.
+func (g *generator) value(prefix, v, typ string) {
+	typ, isPointer := strings.CutPrefix(typ, "*")
+	if scalar, ok := scalars[typ]; ok {
+		if isPointer {
+			v = "*" + v
+		}
+		g.printf("b = %s(%s, %s)\n", scalar.append, prefix, v)
+		return
 	}
 	element, isList := strings.CutPrefix(typ, "[]")
 	element, isMap := strings.CutPrefix(element, "map[string]")
+	g.printf("w.buf = %s\n", prefix)
 	switch {
 	case isList:
-		g.printf("w.openList(%q)\nfor i := range %s {\nw.comma()\n%s[i].append(w)\n}\nw.closeList()\n", name, v, v)
+		g.printf("w.buf = append(w.buf, '[')\nfor i := range %s {\nw.comma()\n%s[i].append(w)\n}\nw.closeList()\n", v, v)
 	case isMap:
-		g.printf("w.openField(%q)\nfor _, key := range sortedKeys(%s) {\none := %s[key]\nw.key(key)\none.append(w)\n}\nw.close()\n", name, v, v)
+		g.printf("w.open()\nfor _, key := range sortedKeys(%s) {\none := %s[key]\nw.key(key)\none.append(w)\n}\nw.close()\n", v, v)
+	case isPointer && g.methods["writer.append"+typ]:
+		g.printf("w.append%s(%s)\n", typ, v)
 	default:
-		g.printf("w.name(%q)\n%s.append(w)\n", name, v)
+		g.printf("%s.append(w)\n", v)
 	}
+	g.printf("b = w.buf\n")
 	if of := g.lists[element]; of != "" { // its append calls that of the elements
 		element = of
 	}
 	if !g.methods[element+".append"] && !slices.Contains(g.todo, element) {
 		g.todo = append(g.todo, element)
 	}
-	return nil
 }
 
 // present is the condition under which a field that may be left out is there.
 func (g *generator) present(v, typ string) string {
 	switch {
+	case scalars[typ].present != "":
+		return fmt.Sprintf(scalars[typ].present, v)
 	case typ[0] == '*':
 		return v + " != nil"
 	case typ[0] == '[' || strings.HasPrefix(typ, "map[") || g.structs[typ] == nil:

@@ -1,0 +1,133 @@
+package wire
+
+import (
+	"slices"
+	"strconv"
+	"unicode/utf8"
+)
+
+// The functions in this file append one JSON value each.
+
+func appendInt(dst []byte, v int64) []byte {
+	if v < 0 {
+		return strconv.AppendInt(dst, v, 10)
+	}
+	// Amounts have few digits; writing them in place avoids strconv's temporary buffer.
+	start := len(dst)
+	for u := uint64(v); ; u /= 10 {
+		dst = append(dst, byte('0'+u%10))
+		if u < 10 {
+			break
+		}
+	}
+	slices.Reverse(dst[start:])
+	return dst
+}
+
+func appendOptInt(dst []byte, v Opt[int64]) []byte {
+	if !v.Set || v.Null {
+		return append(dst, "null"...)
+	}
+	return appendInt(dst, v.Value)
+}
+
+func appendBool(dst []byte, v bool) []byte               { return strconv.AppendBool(dst, v) }
+func appendOptBool(dst []byte, v Opt[bool]) []byte       { return appendBool(dst, v.Value) }
+func appendOptPercent(dst []byte, v Opt[Percent]) []byte { return AppendPercent(dst, v.Value) }
+func appendRaw(dst []byte, v Raw) []byte                 { return v.append(dst) }
+func appendRaws(dst []byte, v []Raw) []byte              { return appendArray(dst, v, appendRaw) }
+func appendStrings(dst []byte, v []string) []byte        { return appendArray(dst, v, appendString) }
+
+func appendInts(dst []byte, v []int64) []byte {
+	if v == nil {
+		return append(dst, "null"...)
+	}
+	return appendArray(dst, v, appendInt)
+}
+
+func appendArray[T any](dst []byte, values []T, appendValue func([]byte, T) []byte) []byte {
+	dst = append(dst, '[')
+	for i, v := range values {
+		if i > 0 {
+			dst = append(dst, ',')
+		}
+		dst = appendValue(dst, v)
+	}
+	return append(dst, ']')
+}
+
+func appendQuotedTime(dst []byte, v Time) []byte { return append(AppendTime(append(dst, '"'), v), '"') }
+
+// appendNullable writes null for an empty string, because strict clients require the field (W6).
+func appendNullable(dst []byte, v Nullable) []byte {
+	if v == "" {
+		return append(dst, "null"...)
+	}
+	return appendString(dst, string(v))
+}
+
+// appendString appends s as encoding/json does without HTML escaping. Invalid UTF-8 becomes U+FFFD.
+func appendString(dst []byte, s string) []byte {
+	out := slices.Grow(dst, len(s)+2)[:len(dst)+len(s)+2]
+	text := out[len(dst)+1:][:len(s)]
+	for i := range len(s) {
+		c := s[i]
+		if c-' ' >= utf8.RuneSelf-' ' || c == '"' || c == '\\' {
+			return appendEscapedString(out[:len(dst)], s)
+		}
+		text[i] = c
+	}
+	out[len(dst)], out[len(out)-1] = '"', '"'
+	return out
+}
+
+const hexDigits = "0123456789abcdef"
+
+func appendEscapedString(dst []byte, s string) []byte {
+	dst = append(dst, '"')
+	start := 0
+	for i := 0; i < len(s); {
+		c := s[i]
+		if c >= ' ' && c != '"' && c != '\\' && c < utf8.RuneSelf {
+			i++
+			continue
+		}
+		if c < utf8.RuneSelf {
+			dst = append(dst, s[start:i]...)
+			dst = appendEscape(dst, c)
+			i++
+			start = i
+			continue
+		}
+		r, size := utf8.DecodeRuneInString(s[i:])
+		switch {
+		case r == utf8.RuneError && size == 1:
+			dst = append(append(dst, s[start:i]...), `\ufffd`...)
+			start = i + size
+		case r == '\u2028' || r == '\u2029':
+			dst = append(append(dst, s[start:i]...), `\u202`...)
+			dst = append(dst, hexDigits[r&0xf])
+			start = i + size
+		}
+		i += size
+	}
+	return append(append(dst, s[start:]...), '"')
+}
+
+func appendEscape(dst []byte, c byte) []byte {
+	switch c {
+	case '"', '\\':
+		return append(dst, '\\', c)
+	case '\b':
+		return append(dst, '\\', 'b')
+	case '\f':
+		return append(dst, '\\', 'f')
+	case '\n':
+		return append(dst, '\\', 'n')
+	case '\r':
+		return append(dst, '\\', 'r')
+	case '\t':
+		return append(dst, '\\', 't')
+	}
+	return append(dst, '\\', 'u', '0', '0', hexDigits[c>>4], hexDigits[c&0xf])
+}
