@@ -59,7 +59,9 @@ spec:
   serviceName: scrip-nodes
   replicas: 3
   podManagementPolicy: Parallel # a new cluster begins when all nodes of the list are there
-  minReadySeconds: 10
+  # A rolling update ignores the disruption budget and can stop a voter while another is unready.
+  # Restart voters as docs/operations/upgrades.md describes.
+  updateStrategy: {type: OnDelete, rollingUpdate: null} # null clears the default of an existing set
   selector:
     matchLabels: {app: scrip}
   template:
@@ -88,9 +90,10 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: scrip}
+            matchExpressions: [{key: vote, operator: DoesNotExist}]
       containers:
         - name: scrip
-          image: registry.example/scrip:latest
+          image: registry.example/scrip:v1.2.0
           args:
             - serve
             - --data=/data/scrip
@@ -160,7 +163,7 @@ metadata:
   labels: {app: scrip, vote: "no"}
 spec:
   serviceName: scrip-nodes
-  replicas: 1 # the autoscaler changes it
+  # No replicas: kubectl apply would override the autoscaler.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: scrip, vote: "no"}
@@ -186,7 +189,7 @@ spec:
                   matchLabels: {app: scrip}
       containers:
         - name: scrip
-          image: registry.example/scrip:latest
+          image: registry.example/scrip:v1.2.0
           args:
             - serve
             - --no-vote
@@ -220,7 +223,7 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 2
           resources: # as the others: it holds the same
-            requests: {cpu: "2", memory: 4Gi}
+            requests: {cpu: "2", memory: 4Gi, ephemeral-storage: 50Gi}
             limits: {memory: 4Gi}
           securityContext:
             allowPrivilegeEscalation: false

@@ -18,7 +18,8 @@ debian=${debian//-/+}
 rm -rf dist
 mkdir -p dist/image/data
 cp packaging/Dockerfile dist/image/
-cp packaging/compose.yaml packaging/kubernetes.yaml dist/
+cp packaging/compose.yaml dist/
+sed -E "s|(image: registry.example/scrip):.*|\1:${version//+/_}|" packaging/kubernetes.yaml >dist/kubernetes.yaml
 for arch in "$@"; do
 	name=scrip-$version-linux-$arch
 	root=dist/$name

@@ -75,7 +75,7 @@ func orchestrated(t *testing.T) deployed {
 		if set.Kind != "StatefulSet" {
 			continue
 		}
-		for i := range set.Spec.Replicas {
+		for i := range max(set.Spec.Replicas, 1) { // Kubernetes defaults to one
 			name := fmt.Sprint(set.Metadata.Name, "-", i)
 			for _, arg := range set.Spec.Template.Spec.Containers[0].Args[1:] { // behind serve
 				arg = strings.ReplaceAll(arg, "$(POD_NAME)", name)

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io"
 	"os"
+	"reflect"
+	"regexp"
 	"testing"
 
 	"github.com/compose-spec/compose-go/v2/schema"
@@ -52,6 +54,7 @@ func TestKubernetesReadsTheManifest(t *testing.T) {
 		switch o := into.(type) {
 		case *apps.StatefulSet:
 			judgePods(t, o)
+			checkRollout(t, o)
 			sets[o.Name] = true
 		case *scaling.HorizontalPodAutoscaler:
 			if !sets[o.Spec.ScaleTargetRef.Name] {
@@ -61,6 +64,34 @@ func TestKubernetesReadsTheManifest(t *testing.T) {
 	}
 	if len(seen) != len(kubernetesKinds()) {
 		t.Errorf("the manifest has only %v", seen)
+	}
+}
+
+// checkRollout verifies that applying the manifest cannot cost quorum or capacity.
+func checkRollout(t *testing.T, s *apps.StatefulSet) {
+	t.Helper()
+	pod := &s.Spec.Template.Spec
+	c := &pod.Containers[0]
+	if !regexp.MustCompile(`:v\d+\.\d+\.\d+$`).MatchString(c.Image) {
+		t.Errorf("%s: the image %s is not pinned", s.Name, c.Image)
+	}
+	for _, v := range pod.Volumes {
+		if v.EmptyDir != nil && c.Resources.Requests.StorageEphemeral().Cmp(*v.EmptyDir.SizeLimit) < 0 {
+			t.Errorf("%s: no storage is requested for the volume %s", s.Name, v.Name)
+		}
+	}
+	if s.Labels["vote"] == "no" {
+		if s.Spec.Replicas != nil {
+			t.Errorf("%s: replicas overrides the autoscaler", s.Name)
+		}
+		return
+	}
+	if s.Spec.UpdateStrategy.Type != apps.OnDeleteStatefulSetStrategyType {
+		t.Errorf("%s: Kubernetes restarts voters without checking the quorum", s.Name)
+	}
+	voters := pod.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[0].LabelSelector
+	if spread := pod.TopologySpreadConstraints[0].LabelSelector; !reflect.DeepEqual(spread, voters) {
+		t.Errorf("%s: the zone spread selects %v, want only voters", s.Name, spread)
 	}
 }
 
