@@ -21,7 +21,7 @@ import (
 type clusterCmds struct {
 	Status       clusterStatusCmd   `cmd:"" help:"Show each node's role, replication lag and availability."`
 	Drain        clusterDrainCmd    `cmd:"" help:"Move leadership and requests off a node for maintenance."`
-	Join         clusterJoinCmd     `cmd:"" help:"Return a drained node to service."`
+	Join         clusterJoinCmd     `cmd:"" help:"Return a drained node to service, or cancel its pending replacement."`
 	Remove       clusterRemoveCmd   `cmd:"" help:"Permanently remove a node from the cluster."`
 	Replace      clusterReplaceCmd  `cmd:"" help:"Replace a running or failed node with a new one."`
 	Transfer     clusterTransferCmd `cmd:"" help:"Transfer leadership to a node."`
@@ -76,7 +76,8 @@ func (c *clusterDrainCmd) Run(a *app) error {
 func (c *clusterJoinCmd) Run(a *app) error {
 	return c.change(a, engine.ClusterChange{Do: engine.ClusterJoin, Node: c.Node}, func(_, s *engine.ClusterStatus) bool {
 		state := nodeState(s, c.Node)
-		return state == engine.NodeMember || state == engine.NodeNoVote
+		replaced := slices.ContainsFunc(s.Nodes, func(n engine.ClusterNode) bool { return n.Replaces == c.Node })
+		return !replaced && (state == engine.NodeMember || state == engine.NodeNoVote)
 	})
 }
 
@@ -125,6 +126,9 @@ func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(befo
 	if err := c.begin(ctx, a, change); err != nil {
 		return err
 	}
+	if done(&before, &before) {
+		a.say("Nothing changed: the cluster was already in the requested state.")
+	}
 	told := ""
 	for {
 		err := c.ask(ctx, http.MethodGet, "/cluster", nil, &now)
@@ -171,6 +175,9 @@ func troubles(s *engine.ClusterStatus) (text string) {
 	for _, n := range s.Nodes {
 		if n.Trouble != "" {
 			text += ": " + n.Name + ": " + n.Trouble
+			if n.Replaces != "" {
+				text += " (to cancel, run: scrip cluster join " + n.Replaces + ")"
+			}
 		}
 	}
 	return text
@@ -351,17 +358,4 @@ func (c *opsConnection) setSize(a *app, what string, size byteSize, done string)
 		return err
 	}
 	return a.show(change, func(t *table) { t.row(done) })
-}
-
-func (c *finalizeCmd) Run(a *app) error {
-	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
-	defer cancel()
-	var s engine.ClusterStatus
-	if err := c.ask(ctx, http.MethodPost, "/cluster/"+engine.ClusterFinalize, nil, new(engine.ClusterChange)); err != nil {
-		return err
-	}
-	if err := c.ask(ctx, http.MethodGet, "/cluster", nil, &s); err != nil {
-		return err
-	}
-	return a.show(s, func(t *table) { showCluster(t, &s) })
 }

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -117,7 +118,7 @@ func (e *Node) changeCluster(ctx context.Context, change ClusterChange) error {
 	}
 	switch change.Do {
 	case ClusterJoin:
-		return e.Nodes.mark(ctx, o, "")
+		return e.Nodes.returnToService(ctx, o)
 	case ClusterTransfer:
 		return e.transferAll(ctx, &s, o)
 	case ClusterReplace:
@@ -167,26 +168,46 @@ func (e *Node) eachLeader(ctx context.Context, q groupChange) error {
 	return nil
 }
 
+// notReady rejects a cluster operation for a reason other than quorum. It keeps the error key that
+// scripts expect of such operations, but not the key's message.
+func notReady(format string, args ...any) error {
+	err := core.Fail(new(core.Call), wire.KeyClusterAtRisk, fmt.Sprintf(format, args...))
+	err.Message = "The cluster was not changed."
+	return err
+}
+
 func (e *Node) transferAll(ctx context.Context, s *ClusterStatus, to Note) error {
-	if to.State != "" || !slices.ContainsFunc(s.Nodes, func(n ClusterNode) bool { return n.ID == to.Node && n.Reached && n.State == NodeMember }) {
-		return core.Fail(new(core.Call), wire.KeyClusterAtRisk, "Node "+to.Name+" cannot become the leader: it is unreachable, drained or not a member")
+	i := slices.IndexFunc(s.Nodes, func(n ClusterNode) bool { return n.ID == to.Node })
+	switch {
+	case i < 0 || !s.Nodes[i].Reached && s.Nodes[i].NoVote == "":
+		return notReady("Node %s cannot become the leader: it is unreachable", to.Name)
+	case s.Nodes[i].NoVote != "":
+		return notReady("Node %s cannot become the leader: it has no vote, because %s. Choose a voter", to.Name, s.Nodes[i].NoVote)
+	case to.State != "" || s.Nodes[i].State != NodeMember:
+		return notReady("Node %s cannot become the leader: it is %s", to.Name, s.Nodes[i].State)
 	}
 	return e.eachLeader(ctx, groupChange{Transfer: to.Node})
 }
 
-// finalize raises the active version to the newest that every node follows.
+// finalize activates the newest format that any node supports, or fails if another node lacks it.
 func (e *Node) finalize(ctx context.Context, s *ClusterStatus) error {
 	newest := e.Settings.Supports
-	var silent []string
+	for _, n := range s.Nodes {
+		newest = max(newest, n.Supports)
+	}
+	var silent, outdated []string
 	for _, n := range s.Nodes {
 		if !n.Reached {
 			silent = append(silent, n.Name)
-			continue
+		} else if n.Supports < newest {
+			outdated = append(outdated, n.Name)
 		}
-		newest = min(newest, n.Supports)
 	}
-	if len(silent) > 0 {
-		return core.Fail(new(core.Call), wire.KeyClusterAtRisk, "All nodes must report their supported versions, but "+strings.Join(silent, ", ")+" is not responding")
+	switch {
+	case len(silent) > 0:
+		return notReady("All nodes must report their supported versions, but %s is not responding", strings.Join(silent, ", "))
+	case len(outdated) > 0:
+		return notReady("Not all nodes support format %d: upgrade %s, then finalize again", newest, strings.Join(outdated, ", "))
 	}
 	return e.eachLeader(ctx, groupChange{Raise: newest})
 }

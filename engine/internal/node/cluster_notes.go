@@ -229,7 +229,8 @@ const waiterLife = 10 * time.Second
 
 type waiter struct {
 	WaitingNode
-	at time.Time
+	at     time.Time
+	noVote bool
 }
 
 // refuse keeps a node that was refused, for operators. Who was at its address before is gone.
@@ -240,7 +241,7 @@ func (n *Nodes) refuse(who Note, why error) {
 		return time.Since(w.at) > waiterLife || w.Address == who.Address && who.Address != ""
 	})
 	if len(n.waiting) < waitersMax || n.waiting[who.Node].ID != "" {
-		n.waiting[who.Node] = waiter{WaitingNode{who.Name, who.Node, who.Address, why.Error()}, time.Now()}
+		n.waiting[who.Node] = waiter{WaitingNode{who.Name, who.Node, who.Address, why.Error()}, time.Now(), who.NoVote}
 	}
 }
 

@@ -21,20 +21,23 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 	w, waits := n.waiter(ctx, name)
 	switch {
 	case waits && listed && by.Node != old.Node:
-		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Node %s already exists with a different data directory than the waiting node: first run scrip cluster replace %s %s", name, name, name))
+		return notReady("Node %s already exists with a different data directory than the waiting node: first run scrip cluster replace %s %s", name, name, name)
 	case waits && listed && runs:
-		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Two nodes named %s are running, and the one at %s is a member. Give the new one another name", name, old.Address))
+		return notReady("Two nodes named %s are running, and the one at %s is a member. Give the new one another name", name, old.Address)
 	case waits:
-		by = Note{Node: w.ID, Name: name, Address: w.Address}
+		by = Note{Node: w.ID, Name: name, Address: w.Address, NoVote: w.noVote}
 	case listed && by.Node != old.Node: // it has joined by itself
 	case listed && old.Replaces != "" && n.answers(ctx, old.Node, old.Address):
 		return nil // it was let in, and goes on
 	case listed && runs && n.replaced(name, name):
 		return nil
 	case listed && runs:
-		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Node %s is a running member, and no replacement is waiting: leave it running", name))
+		return notReady("Node %s is a running member, and no replacement is waiting: leave it running", name)
 	default:
 		return core.Fail(c, wire.KeyNotFound, fmt.Sprintf("No node %s is waiting to join: start it with an empty data directory, --node-id %s and --join, then retry", name, name))
+	}
+	if by.NoVote {
+		return notReady("Node %s cannot replace %s because it has no vote: restart it without --no-vote, then retry", name, old.Name)
 	}
 	by.Replaces = old.Node
 	if old.Replaces != "" && old.Replaces != by.Node { // it was lost before it had the place, which is still to be taken
@@ -44,6 +47,24 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 		old.Name = old.Node // the name is free
 	}
 	return n.Write(ctx, old, by)
+}
+
+// returnToService ends a node's drain and cancels its pending replacement. The node that was to
+// replace it stays in the cluster.
+func (n *Nodes) returnToService(ctx context.Context, o Note) error {
+	o.State = ""
+	changed := []Note{o}
+	for _, by := range n.present() {
+		if by.Replaces != o.Node || by.Node == o.Node {
+			continue
+		}
+		if n.votes(by.Node) {
+			return notReady("It is too late to cancel the replacement of %s: %s already votes", o.Name, by.Name)
+		}
+		by.Replaces = ""
+		changed = append(changed, by)
+	}
+	return n.Write(ctx, changed...)
 }
 
 // replaced reports whether a node has the place of one that is gone: then there is nothing to do.
@@ -57,7 +78,7 @@ func (n *Nodes) replaced(old, name string) bool {
 
 // waiter returns the node that wants to join under a name, and runs. One that is in the list has
 // been let in, or was removed.
-func (n *Nodes) waiter(ctx context.Context, name string) (WaitingNode, bool) {
+func (n *Nodes) waiter(ctx context.Context, name string) (waiter, bool) {
 	n.mu.Lock()
 	var all []waiter
 	for _, w := range n.waiting {
@@ -70,10 +91,10 @@ func (n *Nodes) waiter(ctx context.Context, name string) (WaitingNode, bool) {
 	known := n.Listed()
 	for _, w := range all {
 		if !slices.ContainsFunc(known, func(o Note) bool { return o.Node == w.ID }) && n.answers(ctx, w.ID, w.Address) {
-			return w.WaitingNode, true
+			return w, true
 		}
 	}
-	return WaitingNode{}, false
+	return waiter{}, false
 }
 
 // answers reports whether a node runs, be it a member or not. Another directory may be started
