@@ -45,7 +45,7 @@ func (e *Core) PutDocument(ctx context.Context, c *Call, k DocumentKind, said an
 		return nil, err
 	}
 	if Proof(&c.Caller).Tries {
-		return nil, ErrTried
+		return nil, e.EndDryRun(c, catalog.Since(body))
 	}
 	reply, err := e.ChangeCatalog(ctx, c, k.Op, said, body)
 	return e.DocumentOf(ctx, c, k, body.Key, &reply, err)

@@ -18,13 +18,21 @@ func (e *Core) VersionFor(ctx context.Context, need uint32) error {
 	if need <= e.CatLog.Status().ActiveVersion {
 		return nil
 	}
-	if len(e.Host.Nodes()) > 1 || need > e.Supports {
-		return ErrOlderNodes
+	if err := e.CheckVersion(need); err != nil {
+		return err
 	}
 	for _, g := range e.Groups() {
 		if err := g.RaiseVersion(ctx, need); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// CheckVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
+func (e *Core) CheckVersion(need uint32) error {
+	if need > e.CatLog.Status().ActiveVersion && (len(e.Host.Nodes()) > 1 || need > e.Supports) {
+		return ErrOlderNodes
 	}
 	return nil
 }

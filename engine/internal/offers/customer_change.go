@@ -190,9 +190,6 @@ func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32,
 
 func (ch *customerChange) propose(ctx context.Context, q *shard.Customer, basis uint32) (shard.Reply, error) {
 	e := ch.e
-	if core.Proof(&ch.c.Caller).Tries {
-		return shard.Reply{}, core.ErrTried
-	}
 	if err := e.core.MayChange(ch.c); err != nil {
 		return shard.Reply{}, err
 	}
@@ -200,7 +197,11 @@ func (ch *customerChange) propose(ctx context.Context, q *shard.Customer, basis 
 	if basis != 0 {
 		h.BasisMask, h.BasisVersion = 1, basis
 	}
-	reply, err := e.core.Propose(ctx, ch.group(), shard.AppendCustomer(core.StartCommand(&h), q))
+	cmd := shard.AppendCustomer(core.StartCommand(&h), q)
+	if core.Proof(&ch.c.Caller).Tries {
+		return shard.Reply{}, e.core.EndDryRun(ch.c, shard.Since(cmd))
+	}
+	reply, err := e.core.Propose(ctx, ch.group(), cmd)
 	if err != nil {
 		return reply, core.Replication(ch.c, err)
 	}

@@ -37,7 +37,11 @@ func (e *Offers) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemReque
 
 // imagine renders the records that the codes would leave.
 func (co *checkout) imagine(op operation, out *wire.RedeemResponse) error {
-	if _, err := op.Command(); err != nil {
+	cmd, err := op.Command()
+	if err != nil {
+		return err
+	}
+	if err := co.E.core.CheckWrite(co.C, shard.Since(cmd)); err != nil {
 		return err
 	}
 	q := &co.ev.body
@@ -48,7 +52,6 @@ func (co *checkout) imagine(op operation, out *wire.RedeemResponse) error {
 		children = append(children, imagined(&whole, &q.Parts[i], &co.ev.chosen[i].Look.View))
 	}
 	said := &whole
-	var err error
 	if !co.several() {
 		said = &children[0]
 		said.Flags &^= shard.RecordChild

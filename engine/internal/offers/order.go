@@ -113,7 +113,7 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 		return nil, err
 	}
 	if outdated == nil {
-		if err := e.countSold(ctx, c, p, &said, was); err != nil {
+		if err := e.countSold(ctx, c, p, &said, was, false); err != nil {
 			return nil, err
 		}
 	}

@@ -167,17 +167,17 @@ func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out 
 	if err := x.expected(c, r.ev); err != nil {
 		return true, err
 	}
+	if x.writes != nil {
+		if err := e.countSold(ctx, c, x.p, x.writes, x.order, x.req.Dry); err != nil {
+			return true, err
+		}
+	}
 	if x.req.Dry {
 		if err := r.imagine(r, out); err != nil {
 			return true, err
 		}
 		x.due(r.ev).fill(out)
 		return true, nil
-	}
-	if x.writes != nil {
-		if err := e.countSold(ctx, c, x.p, x.writes, x.order); err != nil {
-			return true, err
-		}
 	}
 	if x.guard, err = e.orderGuard(ctx, c); err != nil {
 		return true, err

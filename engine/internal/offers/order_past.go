@@ -26,10 +26,8 @@ func (e *Offers) markPast(ctx context.Context, c *core.Call, ch *OrderChange, wa
 	case !said:
 		return nil
 	}
-	if !core.Proof(&c.Caller).Tries {
-		if err := e.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
-			return core.Replication(c, err)
-		}
+	if err := e.core.RequireVersion(ctx, c, catalog.OrdersVersion); err != nil {
+		return core.Replication(c, err)
 	}
 	placed := int64(ch.Req.CreatedAt.Or(0))
 	if is {

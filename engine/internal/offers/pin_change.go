@@ -49,10 +49,10 @@ func changesPIN(q *shard.Update) bool { return !q.Set.PIN.IsZero() || q.DropsPIN
 
 // MayWritePIN returns when all nodes can read a command with a PIN.
 func (e *Offers) MayWritePIN(ctx context.Context, c *core.Call, has bool) error {
-	if !has || core.Proof(&c.Caller).Tries {
+	if !has {
 		return nil
 	}
-	if err := e.core.VersionFor(ctx, shard.PINVersion); err != nil {
+	if err := e.core.RequireVersion(ctx, c, shard.PINVersion); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil

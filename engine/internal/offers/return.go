@@ -70,7 +70,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 func (r *GoodsReturn) attempt(ctx context.Context, id string, named coupon.ID, seen uint64) (*wire.Return, error) {
 	e, c, g := r.E, r.C, r.G
 	if r.Req.Dry {
-		out, err := r.dryRun(ctx, id)
+		out, err := r.dryRun(ctx, id, named)
 		if err != nil {
 			return nil, err
 		}

@@ -12,26 +12,28 @@ import (
 // dryRun answers a return that is not to happen, from the records that it would leave.
 // As with a redemption, a key that was answered before gives that answer: it is what would
 // happen.
-func (r *GoodsReturn) dryRun(ctx context.Context, id string) (*wire.Return, error) {
+func (r *GoodsReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*wire.Return, error) {
 	g, c := r.G, r.C
+	switch stored, err := r.answeredBefore(ctx, named); {
+	case err != nil:
+		return nil, err
+	case stored != nil:
+		return r.replay(stored)
+	}
 	if err := r.wholeSale(ctx); err != nil {
 		return nil, err
 	}
 	var told shard.Record
 	if g.State.ReversalReceipt(shard.KindReturn, r.Sold.parent.ID, r.id.Key, &told) {
-		if err := SameRequest(c, &told, r.id.Fingerprint); err != nil {
-			return nil, err
-		}
-		g.Show(&told)
-		out, err := r.E.returnOf(c, g, &told)
-		if err == nil {
-			out.Replayed = true
-		}
-		return out, err
+		return r.replay(&told)
 	}
 	for range AttemptsMax {
 		q, err := r.Command()
 		if err != nil {
+			return nil, err
+		}
+		header := r.E.core.Command(c, shard.KindReturn, q.Parent.Slot, r.id, 0)
+		if err := r.E.core.CheckWrite(c, shard.Since(header)); err != nil {
 			return nil, err
 		}
 		out, refusal, err := r.foretell(q)
@@ -49,6 +51,22 @@ func (r *GoodsReturn) dryRun(ctx context.Context, id string) (*wire.Return, erro
 		}
 	}
 	return nil, core.Fail(c, wire.KeyUnavailable, "Other returns for this order were made concurrently; try again")
+}
+
+// replay renders the return that is stored under the request's idempotency key.
+func (r *GoodsReturn) replay(stored *shard.Record) (*wire.Return, error) {
+	if err := SameRequest(r.C, stored, r.id.Fingerprint); err != nil {
+		return nil, err
+	}
+	var rec shard.Record
+	if ok, err := Record(r.G, stored.Seq, &rec); !ok {
+		return nil, HistoryError(r.C, err)
+	}
+	out, err := r.E.returnOf(r.C, r.G, &rec)
+	if err == nil {
+		out.Replayed = true
+	}
+	return out, err
 }
 
 // foretell decides as the shard would (shard.applyReversal), and renders the record that it

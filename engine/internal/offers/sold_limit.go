@@ -46,7 +46,8 @@ func maySell(c *core.Call, p *catalog.Project) error {
 }
 
 // countSold takes what a change of an order sells from what the caller may sell today.
-func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project, ch *OrderChange, was *ShopOrder) error {
+// With dry, it only checks the limit.
+func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project, ch *OrderChange, was *ShopOrder, dry bool) error {
 	if ch.sells == 0 {
 		return nil
 	}
@@ -72,6 +73,9 @@ func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project
 		if left := max(p.CardSalesADay-sold.Sum, 0); ch.sells > left {
 			return core.Fail(c, wire.KeyForbidden, fmt.Sprintf("These gift cards total %s, but only %s of card_sales_a_day remains today",
 				wire.Money(ch.sells, p.Currency), wire.Money(left, p.Currency)))
+		}
+		if dry {
+			return nil
 		}
 		sold.Sum, sold.Last = sold.Sum+ch.sells, append(sold.Last[max(0, len(sold.Last)+1-cardSalesKept):], name)
 		if err := e.core.PutOwn(ctx, p.Ordinal, catalog.DocumentCardSales, seller, d, &sold); !core.IsOvertaken(err) {

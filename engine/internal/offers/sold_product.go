@@ -44,12 +44,12 @@ func (e *Offers) cardOfProduct(ctx context.Context, c *core.Call, said *wire.Opt
 		return bad("max_amount", "must be an amount of at least min_amount")
 	}
 	card.Campaign = m.ID
+	// Older nodes would discount such lines, and drop the field with the next change of the product.
+	if err := e.core.RequireVersion(ctx, c, catalog.OrdersVersion); err != nil {
+		return nil, core.Replication(c, err)
+	}
 	if core.Proof(&c.Caller).Tries {
 		return &card, nil
-	}
-	// Older nodes would discount such lines, and drop the field with the next change of the product.
-	if err := e.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
-		return nil, core.Replication(c, err)
 	}
 	return &card, OrNil(c, e.Above.SellsCards(ctx, c.Caller.Project))
 }

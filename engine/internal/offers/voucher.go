@@ -133,7 +133,7 @@ func (e *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardG
 // has met is here on return.
 func (e *Offers) ProposeOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, cmd []byte) (shard.Reply, error) {
 	if core.Proof(&c.Caller).Tries {
-		return shard.Reply{}, core.ErrTried
+		return shard.Reply{}, e.core.EndDryRun(c, shard.Since(cmd))
 	}
 	if err := e.core.IsFormer(ctx); err != nil {
 		return shard.Reply{}, core.Replication(c, err)
