@@ -235,7 +235,7 @@ func (x *exchange) acquireMemory(bytes int64) error {
 		return refuse(wire.KeyTooManyRequests, "Timed out waiting for memory used by other large requests")
 	}
 	x.memory = bytes
-	x.ctx = x.server.contexts.at(time.Now())
+	x.setContext(x.server.contexts.at(time.Now()))
 	return nil
 }
 

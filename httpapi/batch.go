@@ -64,7 +64,7 @@ func (x *exchange) redeemParts(pair *batchPair) error {
 	left := pair.req.Left()
 	answer = slices.Grow(answer, len(answer)*left/max(len(x.body)-left, 1)*9/8)
 	for pair.req.Next(batchPartBytes) {
-		x.ctx = x.server.contexts.at(time.Now())
+		x.setContext(x.server.contexts.at(time.Now()))
 		if err := x.redeemPart(pair); err != nil {
 			pair.refuseAll(err)
 		}

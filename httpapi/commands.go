@@ -83,7 +83,8 @@ func (s *Server) runAs(ctx context.Context, c engine.Call, line *route, http *fa
 	defer s.end(x)
 	ctx, cancel := context.WithTimeout(ctx, s.limits.RequestTimeout)
 	defer cancel()
-	x.ctx, x.deputy, x.call.Key, x.call.Ask = ctx, &c.Caller, c.Key, c.Ask
+	x.setContext(ctx)
+	x.deputy, x.call.Key, x.call.Ask = &c.Caller, c.Key, c.Ask
 	err := x.run()
 	if err != nil {
 		x.fail(err)

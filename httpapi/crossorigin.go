@@ -14,7 +14,7 @@ const headerCustomerToken = "X-Customer-Token"
 // What browsers ask before they send a request with a key.
 const (
 	crossOriginMethods = "GET, HEAD, POST, PUT"
-	crossOriginHeaders = "Accept, Content-Type, Idempotency-Key, X-Client-Application-Id, X-Client-Token, " + headerCustomerToken +
+	crossOriginHeaders = "Accept, Content-Type, Idempotency-Key, Traceparent, Tracestate, X-Client-Application-Id, X-Client-Token, " + headerCustomerToken +
 		", X-Request-Id, X-Voucherify-Channel, X-Voucherify-Double-Opt-In"
 	crossOriginExposed = "Retry-After, " + headerRateLimitRetry + ", " + headerRequestID
 	// crossOriginSeconds is how long a browser remembers the answer. An origin that a project

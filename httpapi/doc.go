@@ -46,6 +46,7 @@
 //	params.go            path and query; filters.go filters of lists in it
 //	querybody.go         a validation that comes in the query; query_object.go the form a[b]=1
 //	requestid.go         X-Request-Id
+//	tracing.go           the request span
 //	consistency.go       answers that may be old
 //	answer.go            successes
 //	errors.go            failures, Retry-After, and links to help

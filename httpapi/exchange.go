@@ -11,6 +11,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +21,8 @@ type exchange struct {
 	server  *Server
 	route   *route
 	http    *fasthttp.RequestCtx
-	ctx     context.Context
+	ctx     context.Context // assign with setContext
+	span    tracing.Request // nil unless the request is traced
 	call    engine.Call
 	deputy  *engine.Caller // whose rights a command from a queue has; nil for a request
 	shopper engine.Shopper // who asks with a public key
@@ -71,7 +73,10 @@ func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 		x = new(exchange)
 	}
 	*x = exchange{server: s, route: r, http: ctx, started: time.Now()}
-	x.ctx = s.contexts.at(x.started)
+	if s.tracer != nil {
+		x.startSpan()
+	}
+	x.setContext(s.contexts.at(x.started))
 	x.call.RequestID = requestID(&ctx.Request.Header)
 	return x
 }
@@ -236,6 +241,9 @@ func (x *exchange) finish() time.Time {
 	x.noteSlow(took)
 	x.route.metrics.observe(status, took, x.received, sent)
 	x.logAccess(status, took)
+	if x.span != nil {
+		x.span.End(status, x.key)
+	}
 	return now
 }
 

@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/web"
 	"github.com/scrip-engine/scrip/wire"
@@ -46,6 +47,8 @@ type Config struct {
 	NoIOUring bool
 	// Languages are spoken by the pages, beside English and German.
 	Languages languages.Set
+	// Tracer is set by scrip serve when tracing is enabled. Other programs leave it nil.
+	Tracer tracing.Tracer
 }
 
 // Server serves the public API. New makes it, Serve runs it, Shutdown ends it.
@@ -57,6 +60,7 @@ type Server struct {
 	proxies  atomic.Pointer[[]netip.Prefix]
 	provider atomic.Pointer[provider] // nil: there is none
 	metrics  *metrics
+	tracer   tracing.Tracer // nil if tracing is off
 	http     *fasthttp.Server
 	help     map[string]string // error key to Link header
 
@@ -112,7 +116,7 @@ func New(c Config) (*Server, error) {
 	}
 	limits := c.Limits.withDefaults()
 	s := &Server{
-		engine: c.Engine, log: c.Logger, limits: limits, help: helpLinks(c.DocsURL),
+		engine: c.Engine, log: c.Logger, tracer: c.Tracer, limits: limits, help: helpLinks(c.DocsURL),
 		concurrency: newConcurrencyLimit(limits.Requests),
 		memory:      memoryLimit{most: limits.LargeBytes, waitMax: limits.LargeWaitMax},
 		streams:     streams{ofKey: map[uint32]int{}},

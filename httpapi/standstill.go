@@ -120,7 +120,7 @@ func (x *exchange) isDue() error {
 	case gone, waited >= s.limits.RequestTimeout:
 		return refuse(wire.KeyUnavailable, fmt.Sprintf("The request was queued for %.1f s and was not processed", waited.Seconds()))
 	}
-	x.ctx = s.contexts.until(x.started.Add(s.limits.RequestTimeout - waited))
+	x.setContext(s.contexts.until(x.started.Add(s.limits.RequestTimeout - waited)))
 	return nil
 }
 

@@ -3,6 +3,8 @@ package raftstore
 import (
 	"sync/atomic"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/tracing"
 )
 
 // Commit says where in the group's log an answered command stands.
@@ -48,6 +50,7 @@ type batch[R any] struct {
 	skipped bool        // a snapshot may have its entry
 	left    []int       // slots whose callers were told that the outcome is unknown
 	waits   waits
+	traces  []tracing.Parent // spans of traced callers; append only
 	// tell answers the node whose batch it is; nil for this node's own.
 	tell func(c Commit, err error)
 }

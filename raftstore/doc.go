@@ -81,6 +81,7 @@
 // A node that does not lead:
 //
 //	forward.go          takes commands to the leader; forwarded.go takes them there
+//	tracing.go          the forward span
 //	forwardend.go       commands whose answer will never come
 //	waits.go            commands for which nobody waits any more
 //	readfollow.go       reads there; freshness.go how old what it holds may be

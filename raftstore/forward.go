@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/tracing"
 )
 
 // Commands of a cluster. Each node queues the commands of its own callers and hands them over
@@ -58,6 +60,7 @@ type trip struct {
 	to           string        // "" for raft
 	over         chan struct{} // closed when it is known what became of the batch
 	body         []byte
+	traces       []tracing.Parent
 }
 
 var errSkipped = fmt.Errorf("%w: this node was behind and received a snapshot instead of the result", ErrUnknown)
@@ -114,6 +117,7 @@ func (f *forwarder[R]) bindLocked(b *batch[R]) (away bool) {
 	if !f.p.leading {
 		f.numberLocked(b)
 		b.trip.to, b.trip.term = f.to, f.term
+		b.trip.traces = b.traces
 		b.trip.body = encodeHandover(b.trip, b.live, b.commands, b.waits.left(time.Now()))
 		f.away = append(f.away, b)
 		f.p.notifiers.begin()
@@ -152,7 +156,7 @@ func (f *forwarder[R]) carry(b *batch[R], t *trip) {
 	defer f.p.notifiers.end()
 	pause := leaderLook
 	for first := true; ; first = false {
-		answer, err := f.ask(t.over, t.to, t.body)
+		answer, err := f.askTraced(t)
 		var h handover
 		if err == nil {
 			h, err = decodeAnswered(answer)

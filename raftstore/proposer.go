@@ -163,6 +163,7 @@ func (p *proposer[R]) joinLocked(ctx context.Context, cmd []byte) (*batch[R], in
 	p.queuedBytes += size
 	if p.forward != nil {
 		b.waits.until(ctx)
+		b.traceLocked(ctx)
 	}
 	return b, b.addLocked(cmd)
 }

@@ -44,7 +44,7 @@ func TestMain(m *testing.M) {
 // clearSettings keeps the tests apart from the settings of who runs them.
 func clearSettings() {
 	for _, pair := range os.Environ() {
-		if name, _, _ := strings.Cut(pair, "="); strings.HasPrefix(name, "SCRIP_") && name != "SCRIP_SEED" {
+		if name, _, _ := strings.Cut(pair, "="); strings.HasPrefix(name, "SCRIP_") && name != "SCRIP_SEED" || strings.HasPrefix(name, "OTEL_") {
 			if err := os.Unsetenv(name); err != nil {
 				panic(err)
 			}

@@ -49,6 +49,8 @@ type server struct {
 	serving  bool
 	key      credentials
 	memory   machine.Memory // that this process may take
+
+	stopTracing func() // nil if tracing is off
 }
 
 // Run serves until a signal, then stops cleanly: no new changes, an answer to
@@ -146,7 +148,7 @@ func (s *server) open(ctx context.Context) (err error) {
 		return taken
 	}
 	if s.api, err = httpapi.New(httpapi.Config{Engine: s.engine, Logger: s.log, Registerer: reg, Proxies: s.settings.TrustedProxies, Provider: provider,
-		NoIOUring: s.settings.NoIOUring, Languages: added}); err != nil {
+		NoIOUring: s.settings.NoIOUring, Languages: added, Tracer: s.startTracing(ctx)}); err != nil {
 		return err
 	}
 	return s.recordAddresses()
@@ -306,6 +308,9 @@ func (s *server) close() error {
 	}
 	if s.tls != nil {
 		_ = s.tls.ln.Close() // the same
+	}
+	if s.stopTracing != nil {
+		s.stopTracing()
 	}
 	if s.serving {
 		s.log.Info("stopped")

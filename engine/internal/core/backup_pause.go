@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -111,7 +112,9 @@ func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Re
 		return shard.Reply{}, err
 	}
 	defer e.Gate.Leave()
+	ctx, span := tracing.Start(ctx, tracing.Commit)
 	r, _, err := g.Log.Propose(ctx, cmd)
+	tracing.End(span, err)
 	return r, err
 }
 
@@ -121,8 +124,13 @@ func (e *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftsto
 	if err := e.enter(ctx, cmd); err != nil {
 		return err
 	}
+	ctx, span := tracing.Start(ctx, tracing.Commit)
+	if span != nil {
+		to = tracedWaiter{to, span}
+	}
 	err := g.Log.Submit(ctx, cmd, to)
 	if err != nil {
+		tracing.End(span, err)
 		e.Gate.Leave()
 	}
 	return err
@@ -160,7 +168,10 @@ func (e *Core) ProposeAll(ctx context.Context, g *ShardGroup, cmds [][]byte, rep
 		return raftstore.Commit{}, err
 	}
 	defer e.Gate.Leave()
-	return g.Log.ProposeAll(ctx, cmds, replies)
+	ctx, span := tracing.Start(ctx, tracing.Commit)
+	commit, err := g.Log.ProposeAll(ctx, cmds, replies)
+	tracing.End(span, err)
+	return commit, err
 }
 
 var ErrBackupBusy = errors.New("another backup is in progress")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +29,9 @@ func (e *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (ca
 		return catalog.Reply{}, err
 	}
 	defer e.Gate.Leave()
+	ctx, span := tracing.Start(ctx, tracing.Commit)
 	r, _, err := e.CatLog.Propose(ctx, cmd)
+	tracing.End(span, err)
 	if err != nil {
 		return r, err
 	}

@@ -36,6 +36,7 @@
 //	fences.go         redemptions that were evaluated before a change are refused (fences)
 //	succession.go     commands of a former leader that come too late
 //	version.go        commands that older nodes could not read wait for the upgrade
+//	dry_run.go        the write checks of dry runs; tracing.go the commit span
 //	document.go       creates, changes and lists products, rewards and other small objects
 //
 // The state, and what goes on beside requests:

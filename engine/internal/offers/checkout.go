@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -108,6 +109,8 @@ func (co *checkout) run(ctx context.Context, op operation) (shard.Reply, error) 
 
 // decide repeats attempts until one is conclusive. If done is false, op must be committed.
 func (co *checkout) decide(ctx context.Context, op operation) (reply shard.Reply, done bool, err error) {
+	ctx, span := tracing.Start(ctx, tracing.Evaluate)
+	defer tracing.End(span, nil) // a declined code is not a failure
 	for range AttemptsMax {
 		switch action, err := op.Attempt(ctx); {
 		case err == ErrReload:

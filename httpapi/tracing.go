@@ -1,0 +1,23 @@
+package httpapi
+
+import (
+	"bytes"
+	"context"
+
+	"github.com/scrip-engine/scrip/internal/tracing"
+)
+
+// startSpan starts the request's span. It passes the route's template, because paths contain codes.
+func (x *exchange) startSpan() {
+	h := &x.http.Request.Header
+	state := bytes.Join(h.PeekAll("Tracestate"), []byte(","))
+	x.span = x.server.tracer.StartRequest(string(h.Method()), x.route.path, string(h.Peek("Traceparent")), string(state))
+}
+
+// setContext replaces the request's context and keeps its span.
+func (x *exchange) setContext(ctx context.Context) {
+	if x.span != nil {
+		ctx = tracing.NewContext(ctx, x.span)
+	}
+	x.ctx = ctx
+}
