@@ -30,7 +30,7 @@ var dryRun = []place{
 var elsewhere = []place{
 	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
 	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/offers/refuse.go", nil},
-	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Refused", "UntilHelped", "NewError", "tooManyFor", "conflict", "giveUpMail"}},
+	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Refused", "UntilHelped", "NewError", "tooManyFor", "conflict", "giveUpMail", "notReady"}},
 	{"../httpapi/*.go", []string{"refuse", "refuseField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}}, {"../mails/text.go", []string{"Errorf"}},
 }
 

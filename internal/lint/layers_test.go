@@ -11,7 +11,7 @@ import (
 // layers lists the packages from the lowest layer to the highest, as docs/concepts/architecture.md
 // shows them. A package may import lower layers, and nothing of its own.
 var layers = [][]string{
-	{"internal/clock", "internal/loglimit", "internal/invariant", "internal/uring", "internal/crew", "internal/machine", "internal/binread", "internal/spelling", "internal/messages", "internal/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
+	{"internal/clock", "internal/loglimit", "internal/tracing", "internal/invariant", "internal/uring", "internal/crew", "internal/machine", "internal/binread", "internal/spelling", "internal/messages", "internal/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
 	{"internal/origin", "internal/arena", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
 	{"internal/objects"},
 	{"coupon"},
@@ -31,7 +31,7 @@ var layers = [][]string{
 	{"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events", "engine/internal/due"},
 	{"engine"},
 	{"httpapi", "client"},
-	{"bench"},
+	{"bench", "internal/otlp"},
 	{"cmd"},
 }
 
