@@ -37,7 +37,11 @@ func (a *auditor) settleOne(ctx context.Context, p *Pending) error {
 		}
 		return a.unlessRefused(err)
 	}
-	r, err := a.admin.Redeem(ctx, key, a.shape.request(&p.Op))
+	req, err := a.shape.retry(&p.Op)
+	if err != nil {
+		return err
+	}
+	r, err := a.admin.Redeem(ctx, key, req)
 	if err != nil {
 		return a.unlessRefused(err)
 	}
@@ -57,6 +61,15 @@ func (a *auditor) unlessRefused(err error) error {
 		return nil
 	}
 	return err
+}
+
+// retry returns the request that was sent for op.
+func (s *Shape) retry(op *Op) (*wire.RedeemRequest, error) {
+	if s.orders == nil {
+		return s.request(op), nil
+	}
+	r := new(wire.RedeemRequest)
+	return r, r.Decode(s.orders.appendBody(nil, s, op))
 }
 
 // request is op as the API takes it: word for word what the loop sent, so that

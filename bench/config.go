@@ -52,6 +52,8 @@ type Config struct {
 	Zipf float64
 	// Customers are as many as are named in turn; 0 names nobody.
 	Customers uint64
+	// OrdersFile is the path of an order export that the orders scenario replays.
+	OrdersFile string
 	// BatchSize is the number of redemptions in a batch.
 	BatchSize uint64
 	// Balance of every gift card.
@@ -83,6 +85,9 @@ func (c *Config) check() error {
 	}
 	if c.Codes > CodesMax {
 		errs = append(errs, fmt.Errorf("codes: %d exceeds the maximum of %d", c.Codes, CodesMax))
+	}
+	if c.OrdersFile != "" && c.Scenario != scenarioOrders {
+		errs = append(errs, fmt.Errorf("orders file: %s cannot replay one; use the orders scenario", c.Scenario))
 	}
 	if c.Zipf != 0 && c.Zipf <= 1 {
 		errs = append(errs, errors.New("zipf: the exponent must be above 1"))

@@ -46,6 +46,7 @@
 //	config.go             what it is told; limits.go its bounds
 //	run.go                its course
 //	scenarios.go          the loads: add one here
+//	scenario_orders.go    realistic checkouts; orders_file.go reads orders to replay
 //	scenario_redeem.go    redemptions alone: many codes, one code, batches
 //	scenario_flash.go     a sale to which everybody comes at once; gift cards
 //	scenario_flow.go      checkouts that validate and redeem; a mixture

@@ -45,8 +45,7 @@ func (c *engineCaller) call(ctx context.Context, op *Op, v *Verdict) {
 	switch op.Kind {
 	case Redeem, Guess:
 		call.Key = c.key(op.Key)
-		c.fill(&c.redeem, op, 0)
-		c.judge(op, v, c.engine.Redeem(ctx, call, &c.redeem, &c.answer), 0)
+		c.judge(op, v, c.callRedeem(ctx, call, op), 0)
 	case Batch:
 		c.callBatch(ctx, call, op, v)
 	case Validate:
@@ -64,6 +63,18 @@ func (c *engineCaller) call(ctx context.Context, op *Op, v *Verdict) {
 	default:
 		v.lost(op.Kind, "lists and offers are measured over HTTP")
 	}
+}
+
+func (c *engineCaller) callRedeem(ctx context.Context, call engine.Call, op *Op) error {
+	if c.shape.orders == nil {
+		c.fill(&c.redeem, op, 0)
+	} else {
+		c.text = c.shape.orders.appendBody(c.text[:0], c.shape, op)
+		if err := c.redeem.Decode(c.text); err != nil {
+			return err
+		}
+	}
+	return c.engine.Redeem(ctx, call, &c.redeem, &c.answer)
 }
 
 func refusalOf(r *wire.ValidationResponse) string {

@@ -123,7 +123,10 @@ func (h *HTTP) judgeRedemption(body []byte, item int, v *Verdict) bool {
 	}
 	v.ID = id
 	v.IDs, v.Items = append(v.IDs, xxhash.Sum64(id)), append(v.Items, item)
-	if at := bytes.Index(body, amountField); at >= 0 && h.shape.Credits {
+	if !h.shape.Credits {
+		return true
+	}
+	if at := bytes.Index(body, amountField); at >= 0 {
 		digits := body[at+len(amountField):]
 		n, err := strconv.ParseInt(string(digits[:max(0, bytes.IndexByte(digits, '}'))]), 10, 64)
 		if err != nil {

@@ -15,7 +15,9 @@ type HTTP struct {
 	validate  stencil
 	qualify   stencil
 	lists     [2][]byte
-	batchHead []byte // up to Content-Length
+	batchHead []byte  // up to Content-Length
+	orderHead stencil // up to Content-Length
+	body      []byte  // scratch buffer
 	rollback  [2][]byte
 	item      stencil
 	errors    map[string]Class // by key
@@ -37,11 +39,12 @@ func NewHTTP(host string, key Credentials, s *Shape) *HTTP {
 		return newStencil(s, fmt.Sprintf("POST %s HTTP/1.1\r\n%s%s%sContent-Length: %d\r\n\r\n%s", path, common, json, keys, len(body), body))
 	}
 	h := &HTTP{
-		shape:    s,
-		redeem:   post("/v1/redemptions", keyed, body),
-		validate: post("/v1/validations", "", body),
-		qualify:  post("/v1/qualifications", "", `{"order":{"amount":`+strconv.FormatInt(s.Amount, 10)+`},"customer":{"source_id":"`+holeCustomer(s)+`"}}`),
-		item:     newStencil(s, requestBody(s, `,"idempotency_key":"`+holeKey(s)+`"`)),
+		shape:     s,
+		redeem:    post("/v1/redemptions", keyed, body),
+		validate:  post("/v1/validations", "", body),
+		qualify:   post("/v1/qualifications", "", `{"order":{"amount":`+strconv.FormatInt(s.Amount, 10)+`},"customer":{"source_id":"`+holeCustomer(s)+`"}}`),
+		item:      newStencil(s, requestBody(s, `,"idempotency_key":"`+holeKey(s)+`"`)),
+		orderHead: newStencil(s, "POST /v1/redemptions HTTP/1.1\r\n"+common+json+keyed+"Content-Length: "),
 		batchHead: []byte("POST /v1/redemptions/batch HTTP/1.1\r\n" + common + json +
 			"Content-Length: "),
 		rollback: [2][]byte{
@@ -117,6 +120,9 @@ func (t *stencil) render(dst []byte, s *Shape, op *Op, item uint64) []byte {
 func (h *HTTP) AppendRequest(dst []byte, op *Op) []byte {
 	switch op.Kind {
 	case Redeem, Guess:
+		if h.shape.orders != nil {
+			return h.appendOrder(dst, op)
+		}
 		return h.redeem.render(dst, h.shape, op, 0)
 	case Validate:
 		return h.validate.render(dst, h.shape, op, 0)
@@ -132,6 +138,12 @@ func (h *HTTP) AppendRequest(dst []byte, op *Op) []byte {
 		return append(dst, h.lists[0]...)
 	}
 	return append(dst, h.lists[1]...)
+}
+
+func (h *HTTP) appendOrder(dst []byte, op *Op) []byte {
+	h.body = h.shape.orders.appendBody(h.body[:0], h.shape, op)
+	dst = strconv.AppendInt(h.orderHead.render(dst, h.shape, op, 0), int64(len(h.body)), 10)
+	return append(append(dst, "\r\n\r\n"...), h.body...)
 }
 
 func (h *HTTP) appendBatch(dst []byte, op *Op) []byte {

@@ -113,6 +113,7 @@ func TestScenarios(t *testing.T) {
 	w := newWorld(t)
 	want := map[string]func(t *testing.T, r *Report){
 		"redeem":     func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
+		"orders":     func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
 		"hot":        func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
 		"gift-cards": func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
 		"mixed":      func(t *testing.T, r *Report) { expect(t, r, "redeem", 1) },

@@ -9,6 +9,7 @@ const (
 
 // scenarioTable is what can be measured.
 var scenarioTable = []scenarioEntry{
+	{scenarioOrders, "redeem one code with a customer, line items and the full response; --orders replays a file", func(*Config) scenario { return new(orders) }},
 	{"redeem", "redeem unique codes, one per request", func(*Config) scenario {
 		return &plain{label: "redeem", unique: true, codes: uniqueCodes}
 	}},

@@ -20,6 +20,8 @@ type Set struct {
 	Limit int64
 	// Balance makes the codes gift cards.
 	Balance int64
+
+	oncePerCustomer bool
 }
 
 // importCodes is how many codes one upload has: some hundred megabytes, under
@@ -39,6 +41,9 @@ func (s *Set) campaign() *wire.CampaignCreate {
 	voucher.Redemption.Quantity = wire.Cleared[int64]()
 	if s.Limit > 0 {
 		voucher.Redemption.Quantity = wire.Some(s.Limit)
+	}
+	if s.oncePerCustomer {
+		voucher.Redemption.PerCustomer = wire.Some[int64](1)
 	}
 	return req
 }

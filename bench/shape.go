@@ -16,6 +16,8 @@ type Shape struct {
 	Full bool
 	// Lists are what ListFirst and ListDeep ask for: paths of the API.
 	Lists [2]string
+
+	orders *orders // renders redemption bodies if set
 }
 
 const (

@@ -14,7 +14,7 @@ import (
 
 // benchCmd measures a server, and checks what it answered.
 type benchCmd struct {
-	Scenario string `arg:"" optional:"" help:"Scenario to run; see the list above." default:"redeem"`
+	Scenario string `arg:"" optional:"" help:"Scenario to run; see the list above." default:"orders"`
 
 	Target   string `help:"Benchmark target: spawn (this binary with a temporary data directory), engine (in process, without HTTP), bare (a no-op handler), or a server URL." default:"spawn" placeholder:"TARGET"`
 	AppID    string `name:"app-id" help:"API key ID for a server URL. Defaults to the key in DATA/credentials.json." env:"SCRIP_APP_ID"`
@@ -47,11 +47,12 @@ type benchCmd struct {
 	Times     float64            `help:"Multiple of the peak load that overload sends." default:"3"`
 	Impatient bool               `help:"Make overload retry immediately instead of backing off."`
 	Zipf      float64            `help:"Zipf exponent for code popularity, above 1. 0 is uniform."`
-	Customers uint64             `help:"Number of customers to cycle through. 0 sends no customer."`
+	Customers uint64             `help:"Number of customers to cycle through. With 0, orders uses new customers or those of --orders, and most other scenarios send none."`
+	Orders    string             `help:"Replay the amounts and line items of an order export, in any format that history import accepts." placeholder:"FILE" type:"path"`
 	BatchSize uint64             `help:"Redemptions per batch." default:"100"`
 	Balance   int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`
 	Share     map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
-	Full      bool               `help:"Request full responses instead of minimal ones."`
+	Full      bool               `help:"Request full responses instead of minimal ones. Always on for orders."`
 
 	FailIf   []string `name:"fail-if" help:"Fail on a condition such as p99>50ms, redeem.p99.9>=0.2s, rate<20000 or unknown>0; for overload also kept<0.9, accepted-p99>50ms or recovered<0.95. Percentiles and rates are medians across runs; counts are sums." placeholder:"CONDITION" sep:";"`
 	HTML     string   `name:"html" help:"Also write the report as one HTML page." placeholder:"FILE" type:"path"`
@@ -130,7 +131,11 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 			Connections: c.Connections, Threads: min(c.Threads, max(1, c.Connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
 			Requests: c.Requests, WarmUp: c.WarmUp, Duration: c.Duration, Timeout: c.Wait, Grace: c.Wait,
 		},
-		Say: a.say,
+		OrdersFile: c.Orders, Say: a.say,
+	}
+	if c.Orders != "" { // report an invalid file before starting a server
+		_, err := bench.Planned(config)
+		return config, err
 	}
 	return config, config.Load.Check()
 }

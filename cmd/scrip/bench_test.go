@@ -33,7 +33,7 @@ func empty(t *testing.T, args []string) {
 // its data behind, or prints what a script cannot read.
 func TestBenchSpawns(t *testing.T) {
 	page := filepath.Join(t.TempDir(), "report.html")
-	args := tiny(t, "redeem", "-o", "json", "--html", page, "--fail-if", "unknown>0;failed>0")
+	args := tiny(t, "-o", "json", "--html", page, "--fail-if", "unknown>0;failed>0")
 	p := start(t, nil, args...)
 	var out strings.Builder
 	for p.lines.Scan() {
@@ -47,7 +47,7 @@ func TestBenchSpawns(t *testing.T) {
 		t.Fatalf("%v: %s", err, out.String())
 	}
 	run := r.Phases[0].Runs[0]
-	if run.Kind("redeem").Succeeded != 60 || run.Audit == nil || !run.Audit.Clean() || run.Audit.Listed != 60 || r.Device.After == nil {
+	if r.Scenario != "orders" || run.Kind("redeem").Succeeded != 60 || run.Audit == nil || !run.Audit.Clean() || run.Audit.Listed != 60 || r.Device.After == nil {
 		t.Errorf("%+v, %+v", run, r.Device)
 	}
 	if text, err := os.ReadFile(page); err != nil || !strings.Contains(string(text), "<svg") {
@@ -76,7 +76,7 @@ func TestBenchFails(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	empty(t, args)
-	for _, bad := range [][]string{{"nothing"}, {"--fail-if", "p98>1ms"}, {"--share", "nothing=1"}, {"-c", "0"}, {"--target", "https://x"}, {"--target", "ftp://x"}} {
+	for _, bad := range [][]string{{"nothing"}, {"--orders", "missing.csv"}, {"--fail-if", "p98>1ms"}, {"--share", "nothing=1"}, {"-c", "0"}, {"--target", "https://x"}, {"--target", "ftp://x"}} {
 		if r := call(t, append([]string{"bench"}, bad...)...); r.code != codeUsage || r.out != "" {
 			t.Errorf("%q: %+v", bad, r)
 		}
