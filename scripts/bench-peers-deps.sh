@@ -1,7 +1,5 @@
 #!/usr/bin/env bash
-# Installs what Scrip is compared with by `make bench-peers`, on Debian and its
-# like. `make bench-peers` itself installs nothing; a peer that is missing is left
-# out of its report.
+# Installs Redis for `make bench-headline` and PostgreSQL for `make bench-peers`, on Debian.
 set -euo pipefail
 
 [ "$(id -u)" = 0 ] || { echo "bench-peers-deps: run this as root" >&2; exit 1; }

@@ -14,8 +14,8 @@ import (
 // chartLink finds the chart's file name in the benchmarks page.
 var chartLink = regexp.MustCompile(`\]\(([^)]*throughput\.svg)\)`)
 
-// headlineRow captures the connections, system and rate in a row of the headline table.
-var headlineRow = regexp.MustCompile(`(?m)^\| (\d+) \| ([^|]+) \| ([\d,]+) \|`)
+// headlineRow captures the workload, system and rate in a row of the headline table.
+var headlineRow = regexp.MustCompile(`(?m)^\| ([^|]+) \| (\pL[^|]+) \| ([\d,]+)`)
 
 // writeChart redraws the chart that a page links to, if any, from the page's headline table.
 func writeChart(path string) error {
@@ -34,7 +34,7 @@ func writeChart(path string) error {
 	return os.WriteFile(filepath.Join(filepath.Dir(path), string(link[1])), []byte(svg), 0o644)
 }
 
-// chart renders a page's headline table as an SVG bar chart, grouped by connection count.
+// chart renders a page's headline table as an SVG bar chart, grouped by workload.
 func chart(page string) (string, error) {
 	_, table, _ := strings.Cut(page, "<!-- measured: "+partHeadline)
 	table, _, _ = strings.Cut(table, "<!-- end of "+partHeadline)
@@ -55,10 +55,10 @@ func chart(page string) (string, error) {
 	var b strings.Builder
 	y := 0
 	for i, row := range rows {
-		connections, system, rate := row[1], row[2], row[3]
-		if i == 0 || connections != rows[i-1][1] {
+		workload, system, rate := row[1], row[2], row[3]
+		if i == 0 || workload != rows[i-1][1] {
 			y += lineHeight + 10
-			fmt.Fprintf(&b, `<text x="16" y="%d" font-weight="bold">Minimal redemptions per second, %s connections</text>`+"\n", y, connections)
+			fmt.Fprintf(&b, `<text x="16" y="%d" font-weight="bold">Requests per second: %s</text>`+"\n", y, html.EscapeString(workload))
 		}
 		y += lineHeight
 		color := "#9ca3af"

@@ -23,7 +23,7 @@ func TestChartMatchesThePage(t *testing.T) {
 
 func TestChartScalesAMeasuredReport(t *testing.T) {
 	t.Parallel()
-	svg, err := chart("<!-- measured: headline -->\n" + fixedReport().headlineMarkdown())
+	svg, err := chart("<!-- measured: headline -->\n" + resultsTable(fixedResults()) + ratiosTable(fixedResults(), systemService))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,13 +38,8 @@ func (g *goal) reached() bool {
 
 // The goals: what a run is held against on the terminal and in its JSON.
 const (
-	goalHomemade    = 1.6 // with 64 connections less
-	goalHomemade64  = 1.5
-	goalRedis       = 2.0
 	goalBare        = 0.8 // with 64 connections less
 	goalBare64      = 0.6
-	goalServer      = 1.5 // with 64 connections more
-	goalServer64    = 1.8
 	goalPostgres    = 30
 	goalBatch       = 300_000
 	goalBatchEngine = 600_000
@@ -57,18 +52,6 @@ const (
 func (r *peersReport) conclude() {
 	r.Goals = nil
 	add := func(g goal) { r.Goals = append(r.Goals, g) }
-	for _, c := range r.wide() {
-		want := forConnections(c, goalHomemade, goalHomemade64)
-		add(newGoal("N0", fmt.Sprintf("%s, %d connections: to the Go service on Redis", loadHot, c), want, false, "",
-			ratios(r.byRound(rateOf, r.find(systemScrip, loadHot, c)...), r.byRound(rateOf, r.find(systemHomemade, loadHot, c)...))))
-	}
-	for _, c := range r.wide() {
-		for _, load := range []string{loadCustomer, loadHot, loadUnique} {
-			redis := append(r.find(systemRedis, load, c), r.find(systemRedisOwn, load, c)...)
-			add(newGoal("N1", fmt.Sprintf("%s, %d connections: to Redis", load, c), goalRedis, false, "",
-				ratios(r.byRound(rateOf, r.find(systemScrip, load, c)...), r.byRound(rateOf, redis...))))
-		}
-	}
 	for _, c := range r.wide() {
 		ceiling := r.byRound(answersOf, r.find(systemBare, loadAny, c)...)
 		for _, load := range []string{loadHot, loadCustomer, loadFull, loadUnique} {

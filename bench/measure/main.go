@@ -44,8 +44,8 @@ func command(ctx context.Context, args []string) error {
 	if len(args) > 0 && args[0] == "features" {
 		return featuresCommand(ctx, args[1:])
 	}
-	if len(args) > 0 && args[0] == homemadeName {
-		return homemadeCommand(ctx, args[1:])
+	if len(args) == 4 && args[0] == peerCommand {
+		return servePeer(ctx, args[1], args[2], args[3])
 	}
 	if len(args) > 0 && args[0] == "scale" {
 		return scaleCommand(ctx, args[1:])
@@ -147,7 +147,7 @@ func newPeersRun(ctx context.Context, s peersSettings, command string) (*peersRu
 	}
 	r := &peersReport{Began: time.Now().UTC().Truncate(time.Second), Machine: bench.ThisMachine(), Commit: commit(ctx), Command: command,
 		Versions: map[string]string{systemScrip: v}, Settings: s}
-	return &peersRun{peersSettings: s, report: r, seed: uint64(time.Now().UnixNano()), say: say, best: map[int]homemadeSetup{}}, nil
+	return &peersRun{peersSettings: s, report: r, seed: uint64(time.Now().UnixNano()), say: say}, nil
 }
 
 // publish writes all figures, the part of the page, and to the terminal the same with

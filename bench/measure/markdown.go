@@ -49,23 +49,18 @@ func (r *peersReport) markdown() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // into memory: cannot fail
 	writeHead(line, r.Began.Format("2006-01-02 15:04 MST"), &r.Machine, r.Commit, r.Command)
-	for _, name := range []string{systemRedis, systemPostgres} {
-		if v := r.Versions[name]; v != "" {
-			line("- %s: %s", name, v)
-		}
+	if v := r.Versions[systemPostgres]; v != "" {
+		line("- %s: %s", systemPostgres, v)
 	}
 	line("- fdatasync of 4 KiB appended, p50 / p99 in ms, before each round and after the last: %s", deviceText(r.Device))
 	line("- %d rounds; %v measured after %v of warm-up per run (batches: %v); closed loop, one request in flight per connection%s",
 		r.Settings.Rounds, r.Settings.Duration, r.Settings.WarmUp, r.Settings.BatchTime, quickText(r.Settings.Quick))
-	for _, setup := range r.Homemade {
-		line("- Go service on Redis, %s", setup)
-	}
 	line("\nMedian redemptions per second (responses, for declines and the bare handler). Ranges and latencies are Scrip's. " +
 		"In concurrent runs, PostgreSQL uses the faster of 32 and 64 connections.\n")
-	line("| load | connections | Scrip | min–max | p50 ms | p99 ms | Go service on Redis | Redis | PostgreSQL | bare handler |\n" +
-		"| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |")
+	line("| load | connections | Scrip | min–max | p50 ms | p99 ms | PostgreSQL | bare handler |\n" +
+		"| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |")
 	for _, c := range r.Cells {
-		if c.System != systemScrip && c.System != systemEngine || c.Load == loadHot && c.Connections > 1 { // these are the headline's
+		if c.System != systemScrip && c.System != systemEngine {
 			continue
 		}
 		load := c.Load
@@ -74,9 +69,9 @@ func (r *peersReport) markdown() string {
 		}
 		rate := c.over(answeredOf)
 		p50, p99 := c.over(func(s *sample) float64 { return s.P50 }), c.over(func(s *sample) float64 { return s.P99 })
-		line("| %s | %d | %s | %s–%s | %s | %s | %s | %s | %s | %s |", load, c.Connections,
+		line("| %s | %d | %s | %s–%s | %s | %s | %s | %s |", load, c.Connections,
 			thousands(rate.Median), thousands(rate.Min), thousands(rate.Max), latency(p50), latency(p99),
-			r.peer(c, systemHomemade), r.peer(c, systemRedis), r.peer(c, systemPostgres), r.peer(c, systemBare))
+			r.peer(c, systemPostgres), r.peer(c, systemBare))
 	}
 	writeList(line, "Not measured", r.NotMeasured)
 	writeList(line, "Failed runs", r.Failures)
@@ -91,10 +86,6 @@ func (r *peersReport) markdown() string {
 func (r *peersReport) peer(c *cell, system string) string {
 	var cells []*cell
 	switch {
-	case system == systemHomemade:
-		cells = r.find(systemHomemade, c.Load, c.Connections)
-	case system == systemRedis:
-		cells = append(r.find(systemRedis, c.Load, c.Connections), r.find(systemRedisOwn, c.Load, c.Connections)...)
 	case system == systemPostgres && c.Connections == 1:
 		cells = r.find(systemPostgres, c.Load, 1)
 	case system == systemPostgres:

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"os"
-	"os/exec"
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
@@ -15,9 +14,8 @@ const (
 	systemScrip    = "Scrip"
 	systemEngine   = "Scrip, in process"
 	systemBare     = "bare handler"
-	systemHomemade = "Go service on Redis"
-	systemRedis    = "Redis"
-	systemRedisOwn = "Redis (redis-benchmark)"
+	systemFloor    = "floor"
+	systemService  = "Go service on Redis"
 	systemPostgres = "PostgreSQL"
 )
 
@@ -71,8 +69,6 @@ type peersRun struct {
 	round  int
 	seed   uint64
 	say    func(format string, args ...any)
-	// best is how the Go service on Redis is quickest, by connections.
-	best map[int]homemadeSetup
 }
 
 // run carries out all rounds.
@@ -88,7 +84,7 @@ func (p *peersRun) run(ctx context.Context) error {
 			name string
 			do   func(context.Context, string) error
 		}{
-			{systemScrip, p.scrip}, {systemEngine, p.engine}, {systemBare, p.bare}, {systemHomemade, p.homemade}, {systemRedis, p.redis}, {systemPostgres, p.postgres},
+			{systemScrip, p.scrip}, {systemEngine, p.engine}, {systemBare, p.bare}, {systemPostgres, p.postgres},
 		} {
 			if p.Only != "" && p.Only != system.name {
 				continue
@@ -161,15 +157,6 @@ func (p *peersRun) codesFor(connections int, rateMax uint64) uint64 {
 	}
 	perSecond := min(rateMax, 10_000*uint64(connections))
 	return uint64((p.WarmUp+p.Duration).Seconds()*float64(perSecond)) + 1000
-}
-
-// have reports whether a program is installed; else the report says how to get it.
-func (p *peersRun) have(program, hint string) bool {
-	if _, err := exec.LookPath(program); err == nil {
-		return true
-	}
-	p.missing(hint)
-	return false
 }
 
 func (p *peersRun) missing(hint string) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/cespare/xxhash/v2"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/scrip-engine/scrip/bench"
@@ -191,4 +193,22 @@ func (c *postgresCaller) Call(ctx context.Context, op *bench.Op, v *bench.Verdic
 // Close ends the connection.
 func (c *postgresCaller) Close() {
 	_ = c.conn.Close(context.Background()) // everything on it was answered
+}
+
+// idField starts the result of a successful redemption.
+const idField = `{"id":"`
+
+// judgeAnswer classifies the result of the redeem function.
+func judgeAnswer(answered bool, body []byte, v *bench.Verdict) {
+	rest, success := bytes.CutPrefix(body, []byte(idField))
+	end := bytes.IndexByte(rest, '"')
+	switch {
+	case !answered:
+		v.Class, v.Name = bench.Unknown, body
+	case success && end > 0:
+		v.ID = rest[:end]
+		v.IDs, v.Items = append(v.IDs, xxhash.Sum64(v.ID)), append(v.Items, 0)
+	default:
+		v.Class, v.Name = bench.Refused, body
+	}
 }

@@ -2,7 +2,7 @@ package main
 
 // schema is what PostgreSQL redeems with: a row a code with room for its newer
 // versions on the same page, a row a redemption with the answer of its key, a row
-// a customer of a code. The function does what the script of Redis does, in one
+// a customer of a code. The function checks and redeems a code, in one
 // transaction; the conditional UPDATE is the lock.
 const schema = `
 CREATE TABLE voucher (

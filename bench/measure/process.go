@@ -105,6 +105,15 @@ func (p *process) stop(by os.Signal) error {
 	return p.err
 }
 
+// kill ends a process whose data is no longer needed. It fails if the process has already exited.
+func (p *process) kill() error {
+	if err := p.cmd.Process.Kill(); err != nil {
+		return fmt.Errorf("%s: %w; its log ends: %s", p.cmd.Path, err, p.tail())
+	}
+	<-p.ended
+	return nil
+}
+
 func (p *process) pids() []int { return []int{p.cmd.Process.Pid} }
 
 // processorTimeOf is what processes have used of the processors so far.

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"syscall"
 	"time"
 )
@@ -10,6 +11,8 @@ import (
 func belongs() *syscall.SysProcAttr { return nil }
 
 func asUser(_, _ string) (*syscall.SysProcAttr, error) { return nil, nil }
+
+func serveFloor(_, _ string) error { return errors.New("the floor requires Linux") }
 
 func onDisk(string) error { return nil }
 

@@ -22,12 +22,10 @@ type peersReport struct {
 	Cells  []*cell           `json:"cells"`
 	// Flood is p99 of valid redemptions under a flood of refusals, to alone, by
 	// round.
-	Flood []float64 `json:"flood,omitempty"`
-	// Homemade is how the Go service on Redis was quickest, by connections.
-	Homemade    []string `json:"home_made,omitempty"`
-	NotMeasured []string `json:"not_measured,omitempty"`
-	Failures    []string `json:"failures,omitempty"`
-	Goals       []goal   `json:"goals"`
+	Flood       []float64 `json:"flood,omitempty"`
+	NotMeasured []string  `json:"not_measured,omitempty"`
+	Failures    []string  `json:"failures,omitempty"`
+	Goals       []goal    `json:"goals"`
 	// Stages are the steps of a redemption by themselves.
 	Stages []stageResult `json:"stages,omitempty"`
 }
@@ -50,7 +48,6 @@ type sample struct {
 	P999    float64 `json:"p999_ms"`
 	// Generator is the processor time of the generator a request, in microseconds.
 	Generator float64          `json:"generator_cpu_us,omitempty"`
-	Server    float64          `json:"server_cpu_us,omitempty"` // the same of the system, where it was measured
 	RanOut    bool             `json:"codes_ran_out,omitempty"`
 	Errors    map[string]int64 `json:"errors,omitempty"`
 	Failure   string           `json:"failure,omitempty"`

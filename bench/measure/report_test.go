@@ -19,11 +19,10 @@ func fixedReport() *peersReport {
 		Began:   time.Date(2026, 11, 24, 3, 35, 0, 0, time.UTC),
 		Machine: bench.Machine{CPU: "a processor", Cores: 2, MemoryMiB: 24_000, Kernel: "Linux 6.1", OS: "linux/amd64", Go: "go1.26", GOMAXPROCS: 2},
 		Commit:  "0123456789ab", Command: "make bench-peers",
-		Versions: map[string]string{systemScrip: "scrip v1", systemRedis: "Redis 7"},
+		Versions: map[string]string{systemScrip: "scrip v1", systemPostgres: "PostgreSQL 15"},
 		Settings: peersSettings{Rounds: 3, Duration: 3 * time.Second, WarmUp: time.Second, BatchTime: time.Second, Connections: []int{1, 64}},
 		Device:   []bench.Fdatasync{{P50: 0.1, P99: 0.3}, {P50: 0.1, P99: 0.2}, {P50: 0.2, P99: 0.4}, {P50: 0.2, P99: 0.5}},
 		Flood:    []float64{1.2, 1.4, 1.3}, NotMeasured: []string{postgresHint},
-		Homemade: []string{"64 connections: " + homemadeSetup{Processors: 2, Connections: 1}.String()},
 	}
 	enter := func(system, load string, connections int, rates ...float64) {
 		c := r.cell(system, load, connections)
@@ -40,9 +39,8 @@ func fixedReport() *peersReport {
 	enter(systemScrip, loadBatch, 16, 300_000, 500_000, 450_000)
 	enter(systemScrip, loadUnknown, 64, 70_000, 71_000, 72_000)
 	enter(systemBare, loadAny, 64, 75_000, 74_000, 73_000)
-	enter(systemHomemade, loadHot, 64, 24_000, 30_000, 26_000)
-	enter(systemRedis, loadHot, 64, 25_000, 20_000, 27_500)
-	enter(systemRedisOwn, loadHot, 64, 20_000, 30_000, 20_000)
+	enter(systemPostgres, loadHot, 64, 25_000, 20_000, 27_500)
+	enter(systemPostgres, loadHot, 32, 20_000, 30_000, 20_000)
 	broken := &r.cell(systemScrip, loadHot, 64).Runs[2]
 	broken.Failure = "a redemption is missing"
 	r.fail("round 3, Scrip: a redemption is missing")
@@ -57,8 +55,6 @@ func TestReportGolden(t *testing.T) {
 	golden(t, "peers.md", r.markdown())
 	golden(t, "goals.txt", goalsText(r.Goals))
 	golden(t, "stages.md", stagesMarkdown([]stageResult{{"decode", 1.5, []float64{1.2, 1.1, 1.3}}, {"render", 1, []float64{0.7}}}))
-	r.concludeHeadline()
-	golden(t, "headline.md", r.headline()+"\n"+r.headlineMarkdown())
 	s := &scaleReport{Began: r.Began, Machine: r.Machine, Commit: r.Commit, Command: "make bench-scale", Version: "scrip v1",
 		Settings: scaleSettings{Codes: 10_000_000, More: 50_000_000, Few: 100_000, Quick: true}, Device: r.Device[0],
 		Goals: []goal{newGoal("N8", "restart", goalRestart, true, " s", []float64{7.5})}, Notes: []string{"a note"}, NotMeasured: []string{"N11"}}
@@ -87,7 +83,7 @@ func golden(t *testing.T, name, got string) {
 func TestRatiosAreOfOneRound(t *testing.T) {
 	r := fixedReport()
 	got := ratios(r.byRound(rateOf, r.find(systemScrip, loadHot, 64)...),
-		r.byRound(rateOf, append(r.find(systemRedis, loadHot, 64), r.find(systemRedisOwn, loadHot, 64)...)...))
+		r.byRound(rateOf, r.find(systemPostgres, loadHot)...))
 	if len(got) != 2 || got[0] != 2 || got[1] != 2 {
 		t.Errorf("ratios %v, want 50,000 to 25,000 and 60,000 to 30,000", got)
 	}
@@ -122,13 +118,6 @@ func TestOnlyTheMarkedPartIsReplaced(t *testing.T) {
 // Without this a changed format of another program's output would be read as no
 // rate at all.
 func TestOutputsOfOthersAreRead(t *testing.T) {
-	rate, err := parseRedisBenchmark("\"test\",\"rps\",\"avg_latency_ms\"\n\"EVALSHA x\",\"24509.80\",\"2.5\"\n")
-	if err != nil || rate != 24509.80 {
-		t.Error(rate, err)
-	}
-	if _, err := parseRedisBenchmark("\"test\",\"rps\"\n"); err == nil {
-		t.Error("no rate was read as one")
-	}
 	nanos, err := parseBenchmark("goos: linux\nBenchmarkX-2   \t  1000\t   123.5 ns/op\t 0 B/op\nBenchmarkX-2 1000 124 ns/op\nPASS\n")
 	if err != nil || len(nanos) != 2 || nanos[0] != 123.5 || nanos[1] != 124 {
 		t.Error(nanos, err)

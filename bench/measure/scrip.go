@@ -32,13 +32,15 @@ type scrip struct {
 
 // startScrip starts the program on a data directory, with the settings that it
 // has by itself, and returns when it serves.
-func startScrip(ctx context.Context, binary, data string) (_ *scrip, err error) {
+func startScrip(ctx context.Context, binary, data string, flags ...string) (_ *scrip, err error) {
 	s := &scrip{data: data}
 	lines, write, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
 	cmd := exec.Command(binary, "serve", "-o", "json", "--data", data, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--log-level", "warn")
+	cmd.Args = append(cmd.Args, flags...)
+	cmd.Env = append(os.Environ(), "SCRIP_APP_ID="+appID, "SCRIP_APP_TOKEN="+appToken)
 	cmd.Stdout, cmd.SysProcAttr = write, belongs()
 	s.process, err = launch(data+".log", cmd)
 	if err := errors.Join(err, write.Close()); err != nil {
@@ -57,8 +59,8 @@ func startScrip(ctx context.Context, binary, data string) (_ *scrip, err error) 
 	return s, nil
 }
 
-// understand reads the announcement and the key beside the data.
-func (s *scrip) understand(first []byte) error {
+// understand parses the startup line and connects the admin client.
+func (s *scrip) understand(first []byte) (err error) {
 	var say struct {
 		URL    string `json:"url"`
 		OpsURL string `json:"ops_url"`
@@ -67,18 +69,7 @@ func (s *scrip) understand(first []byte) error {
 		return fmt.Errorf("announcement: %w", err)
 	}
 	s.url, s.opsURL = say.URL, say.OpsURL
-	text, err := os.ReadFile(filepath.Join(s.data, "credentials.json"))
-	if err != nil {
-		return err
-	}
-	var key struct {
-		AppID    string `json:"app_id"`
-		AppToken string `json:"app_token"`
-	}
-	if err := json.Unmarshal(text, &key); err != nil {
-		return fmt.Errorf("credentials: %w", err)
-	}
-	s.key = bench.Credentials{AppID: key.AppID, AppToken: key.AppToken}
+	s.key = bench.Credentials{AppID: appID, AppToken: appToken}
 	s.admin, s.release, err = bench.NewHTTPAdmin(s.url, s.key)
 	return err
 }

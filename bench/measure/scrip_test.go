@@ -39,16 +39,6 @@ func TestScripTurn(t *testing.T) {
 	}
 }
 
-// Without it a request of the comparison could be refused on the day of the measurement.
-func TestFeaturesTurn(t *testing.T) {
-	p := tiny(t)
-	p.Binary = built(t)
-	if err := p.inDirectory(t.Context(), "features", p.features); err != nil {
-		t.Fatal(err)
-	}
-	p.clean(t, len(features)*len(p.Connections))
-}
-
 // Without this the long measurement could fail at its last step, a quarter of an
 // hour after it began.
 func TestScaleAsAWhole(t *testing.T) {

@@ -1,9 +1,7 @@
 package main
 
 import (
-	"bufio"
 	"context"
-	"net"
 	"os"
 	"os/exec"
 	"strings"
@@ -16,9 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The tests start this program as the Go service on Redis.
+// The tests start this program as a peer.
 func TestMain(m *testing.M) {
-	if len(os.Args) > 1 && os.Args[1] == homemadeName {
+	if len(os.Args) > 1 && os.Args[1] == peerCommand {
 		main()
 		return
 	}
@@ -36,7 +34,7 @@ func tiny(t *testing.T) *peersRun {
 			t.Fatal(err)
 		}
 	}
-	return &peersRun{peersSettings: s, report: &peersReport{Versions: map[string]string{}, Settings: s}, round: 1, seed: 1, say: t.Logf, best: map[int]homemadeSetup{}}
+	return &peersRun{peersSettings: s, report: &peersReport{Versions: map[string]string{}, Settings: s}, round: 1, seed: 1, say: t.Logf}
 }
 
 // clean requires that something was measured and that every audit agreed.
@@ -73,37 +71,6 @@ func installedPostgres(t *testing.T) bool {
 	return true
 }
 
-// Without this the comparison could count what Redis never kept.
-func TestRedisTurn(t *testing.T) {
-	if !installedRedis(t) {
-		return
-	}
-	p := tiny(t)
-	if err := p.inDirectory(t.Context(), systemRedis, p.redis); err != nil {
-		t.Fatal(err)
-	}
-	cells := 6
-	if _, err := exec.LookPath("redis-benchmark"); err == nil {
-		cells += 2
-	}
-	p.clean(t, cells)
-}
-
-// Without this the service that Scrip is held against could be one that refuses, or that keeps nothing.
-func TestHomemadeTurn(t *testing.T) {
-	if !installedRedis(t) {
-		return
-	}
-	p := tiny(t)
-	if err := p.inDirectory(t.Context(), systemHomemade, p.homemade); err != nil {
-		t.Fatal(err)
-	}
-	p.clean(t, 6)
-	if len(p.report.Homemade) != 2 {
-		t.Errorf("the ways to run it: %q", p.report.Homemade)
-	}
-}
-
 // Without this the comparison could count what PostgreSQL never committed.
 func TestPostgresTurn(t *testing.T) {
 	if !installedPostgres(t) {
@@ -128,7 +95,7 @@ func TestEngineTurn(t *testing.T) {
 // asked is one redemption of a code, and what must come of it.
 type asked struct{ code, key, customer, want string }
 
-// semantics are the same for both peers: what is refused and why, and that a key
+// semantics are required of PostgreSQL: what is refused and why, and that a key
 // is answered once. The codes are made by each test.
 var semantics = []asked{
 	{"ONCE", "k1", "", `{"id":"ONCE#1","result":"SUCCESS","amount":10000,"discount_amount":1000,"total_amount":9000}`},
@@ -149,40 +116,6 @@ func TestRefusalsAreScrips(t *testing.T) {
 		info, known := wire.Lookup(a.want)
 		if !strings.HasPrefix(a.want, idField) && (!known || info.Family != wire.FamilyRefusal) {
 			t.Errorf("%q is no refusal of Scrip", a.want)
-		}
-	}
-}
-
-// Without this Redis could be compared while doing less than Scrip does.
-func TestRedisSemantics(t *testing.T) {
-	if !installedRedis(t) {
-		return
-	}
-	r, err := startRedis(t.Context(), t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() {
-		if err := r.stop(); err != nil {
-			t.Error(err)
-		}
-	}()
-	for _, code := range [][4]string{{"ONCE", "1", "0", "4102444800000"}, {"OFF", "0", "0", "4102444800000"}, {"LATE", "1", "0", "1000"},
-		{"EARLY", "1", "4102444800000", "4102444900000"}, {"EACH", "1", "0", "4102444800000"}} {
-		quantity, each := "1", "0"
-		if code[0] == "EACH" {
-			quantity, each = "0", "1"
-		}
-		if _, err := r.link.ask("HSET", voucherPrefix+code[0], "active", code[1], "from", code[2], "until", code[3],
-			"quantity", quantity, "used", "0", "each", each, "percent", "1000"); err != nil {
-			t.Fatal(err)
-		}
-	}
-	for _, a := range semantics {
-		got, err := r.link.ask("EVALSHA", r.sha, "3", voucherPrefix+a.code, answerPrefix+a.code+":"+a.key, customersPrefix+a.code,
-			a.customer, "10000", rememberMillis)
-		if err != nil || got != a.want {
-			t.Errorf("%+v: %q, %v", a, got, err)
 		}
 	}
 }
@@ -237,36 +170,4 @@ func TestBalance(t *testing.T) {
 	f(bench.Told{Acknowledged: 5, Unknown: 1}, 6, true)
 	f(bench.Told{Acknowledged: 5, Unknown: 1}, 7, false)
 	f(bench.Told{Acknowledged: 5, Double: 1}, 5, false)
-}
-
-// Without this a reply that comes in pieces would end a set-up or an audit.
-func TestLinkReadsPieces(t *testing.T) {
-	here, there := net.Pipe()
-	written := make(chan error, 1)
-	go func() {
-		var err error
-		for _, piece := range []string{"$1", "0\r", "\n01234", "56789\r\n:", "7\r\n-ERR no\r\n"} {
-			if err == nil {
-				_, err = there.Write([]byte(piece))
-			}
-		}
-		written <- err
-	}()
-	l := &redisLink{conn: here, in: bufio.NewReaderSize(here, respBytesMax)}
-	for _, want := range []string{"0123456789", "7"} {
-		if got, err := l.read(); err != nil || got != want {
-			t.Errorf("%q, %v", got, err)
-		}
-	}
-	if _, err := l.read(); err == nil || err.Error() != "ERR no" {
-		t.Error(err)
-	}
-	if err := <-written; err != nil {
-		t.Error(err)
-	}
-	for _, c := range []net.Conn{here, there} {
-		if err := c.Close(); err != nil {
-			t.Error(err)
-		}
-	}
 }

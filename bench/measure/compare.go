@@ -1,0 +1,200 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/bench"
+)
+
+// system starts a server for a workload, in an empty directory. It registers everything it starts
+// in the target, which the caller closes even after an error.
+type system struct {
+	name  string
+	start func(ctx context.Context, t *target, w *workload, dir string) error
+}
+
+// target is a running system.
+type target struct {
+	addr    string
+	pids    []int
+	nodes   []*scrip                             // empty for other systems
+	stored  func(context.Context) (int64, error) // counts redemptions; nil if the system cannot
+	closers []func() error
+	told    bench.Told // summed over all rounds
+}
+
+func (t *target) close() (err error) {
+	for i := len(t.closers) - 1; i >= 0; i-- {
+		err = errors.Join(err, t.closers[i]())
+	}
+	return err
+}
+
+// round is one measured run. CPU time and heap are per request.
+type round struct {
+	Rate      float64 `json:"requests_per_second"`
+	P99       float64 `json:"p99_ms"`
+	CPU       float64 `json:"server_cpu_us"`
+	Heap      float64 `json:"heap_bytes,omitempty"`
+	Generator float64 `json:"generator_cpu_us"`
+}
+
+// series holds the rounds of one system on one workload.
+type series struct {
+	Workload string  `json:"workload"`
+	System   string  `json:"system"`
+	Rounds   []round `json:"rounds"`
+}
+
+// comparison measures systems in alternating rounds, because a machine's speed drifts.
+type comparison struct {
+	common
+	rounds   int
+	duration time.Duration
+	only     string
+	requests int64 // if set, ends a round before duration does
+	results  []series
+}
+
+// parse adds the shared flags to f, which is named for the command, and parses args.
+func (c *comparison) parse(f *flag.FlagSet, args []string, duration time.Duration) error {
+	c.add(f, f.Name())
+	f.IntVar(&c.rounds, "rounds", 5, "number of measured rounds")
+	f.DurationVar(&c.duration, "duration", duration, "duration of a round")
+	f.StringVar(&c.only, "only", "", "run only workloads whose name contains this text, and write no page")
+	if err := f.Parse(args); err != nil {
+		return err
+	}
+	if c.rounds < 1 || c.duration <= 0 {
+		return errors.New("-rounds and -duration must be positive")
+	}
+	if c.quick {
+		c.rounds, c.duration = 1, 300*time.Millisecond
+	}
+	if c.only != "" {
+		c.page = ""
+	}
+	if err := c.settle(f); err != nil {
+		return err
+	}
+	return onDisk(c.dir)
+}
+
+// run measures each selected workload on freshly started systems.
+func (c *comparison) run(ctx context.Context, workloads []workload, systems func(*workload) []system) error {
+	for _, w := range workloads {
+		if !strings.Contains(w.label(), c.only) {
+			continue
+		}
+		w.codes = uint64(c.requests) * uint64(c.rounds+1)
+		if c.requests == 0 {
+			w.codes = uint64(c.duration.Seconds() * float64(c.rounds+1) * uniqueRateMax)
+		}
+		if err := c.alternate(ctx, &w, systems(&w)); err != nil {
+			return fmt.Errorf("%s: %w", w.label(), err)
+		}
+	}
+	if len(c.results) == 0 {
+		return fmt.Errorf("-only: no workload name contains %q", c.only)
+	}
+	return nil
+}
+
+func (c *comparison) alternate(ctx context.Context, w *workload, systems []system) (err error) {
+	targets, results := make([]target, len(systems)), make([]series, len(systems))
+	for i, s := range systems {
+		var dir string
+		if dir, err = os.MkdirTemp(c.dir, "system-"); err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, targets[i].close(), os.RemoveAll(dir)) }()
+		if err := s.start(ctx, &targets[i], w, dir); err != nil {
+			return fmt.Errorf("start %s: %w", s.name, err)
+		}
+		results[i] = series{Workload: w.label(), System: s.name}
+	}
+	for n := range c.rounds + 1 { // round 0 is the warm-up
+		for i := range targets {
+			if n%2 == 1 {
+				i = len(targets) - 1 - i
+			}
+			r, err := c.measure(ctx, &targets[i], w, n)
+			if err != nil {
+				return fmt.Errorf("%s: %w", systems[i].name, err)
+			}
+			if n > 0 {
+				results[i].Rounds = append(results[i].Rounds, r)
+				say("%s, %s: %.0f/s, p99 %.1f ms, CPU %.1f µs, generator %.1f µs", w.label(), systems[i].name, r.Rate, r.P99, r.CPU, r.Generator)
+			}
+		}
+	}
+	for i := range targets {
+		if err := targets[i].audit(ctx, w); err != nil {
+			return fmt.Errorf("audit of %s: %w", systems[i].name, err)
+		}
+	}
+	c.results = append(c.results, results...)
+	return nil
+}
+
+// measure runs round n and waits for the background work that it caused.
+func (c *comparison) measure(ctx context.Context, t *target, w *workload, n int) (round, error) {
+	load := &bench.PeerLoad{Seed: codeSeed, Keys: uint64(n + 1), Count: 1, Load: bench.Load{
+		Connections: w.connections, Threads: 1, Duration: c.duration, Requests: c.requests, Timeout: answerWait, Grace: answerWait}}
+	if n == 0 {
+		load.Load.Duration /= 2
+	}
+	if w.unique {
+		load.Count = w.codes / uint64(c.rounds+1)
+		load.Unique, load.First = true, uint64(n)*load.Count
+	}
+	before, err := t.usage(ctx)
+	if err != nil {
+		return round{}, err
+	}
+	result, told, err := bench.DrivePeer(ctx, w.peer(t.addr), load)
+	if err != nil {
+		return round{}, err
+	}
+	if err := w.check(result); err != nil {
+		return round{}, err
+	}
+	t.told.Acknowledged += told.Acknowledged
+	t.told.Double += told.Double
+	after, err := t.usageWhenIdle(ctx)
+	sent := float64(result.Sent)
+	return round{Rate: result.AnswerRate, P99: result.Kinds[0].At["p99"], Generator: result.GeneratorCPU,
+		CPU: float64((after.cpu - before.cpu).Microseconds()) / sent, Heap: (after.heap - before.heap) / sent}, err
+}
+
+// audit compares the stored redemptions with the acknowledged ones.
+func (t *target) audit(ctx context.Context, w *workload) error {
+	if w.soldOut && t.told.Acknowledged != 1 {
+		return fmt.Errorf("a single-use code was redeemed %d times", t.told.Acknowledged)
+	}
+	if t.stored == nil {
+		return nil
+	}
+	stored, err := t.stored(ctx)
+	if err != nil {
+		return err
+	}
+	return balance(&t.told, stored)
+}
+
+// balance checks that exactly the acknowledged redemptions, and any with unknown outcome, are stored.
+func balance(told *bench.Told, stored int64) error {
+	if told.Double > 0 {
+		return fmt.Errorf("%d redemptions were acknowledged to two requests", told.Double)
+	}
+	if stored < told.Acknowledged || stored > told.Acknowledged+told.Unknown {
+		return fmt.Errorf("%d redemptions are stored, %d were acknowledged and %d are unknown", stored, told.Acknowledged, told.Unknown)
+	}
+	return nil
+}

@@ -1,0 +1,71 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/bench"
+)
+
+// markdown describes the run and lists its results, and Scrip's relative to the reference system.
+func (c *comparison) markdown(ctx context.Context, command, reference string) string {
+	var b strings.Builder
+	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
+	writeHead(line, time.Now().UTC().Format("2006-01-02 15:04 MST"), new(bench.ThisMachine()), commit(ctx), command)
+	line("- median (min–max) of %d rounds of %v, after a warm-up%s\n", c.rounds, c.duration, quickText(c.quick))
+	return b.String() + resultsTable(c.results) + ratiosTable(c.results, reference)
+}
+
+func resultsTable(results []series) string {
+	text := "| workload | system | requests/s | CPU µs/request | p99 ms | heap bytes/request |\n| --- | --- | ---: | ---: | ---: | ---: |\n"
+	for _, s := range results {
+		text += fmt.Sprintf("| %s | %s |%s\n", s.Workload, s.System, cells(s.Rounds))
+	}
+	return text
+}
+
+// ratiosTable divides within each round, which cancels the machine's drift.
+func ratiosTable(results []series, reference string) string {
+	var rows string
+	for _, s := range results {
+		at := slices.IndexFunc(results, func(o series) bool { return o.Workload == s.Workload && o.System == reference })
+		if s.System != systemScrip || at < 0 {
+			continue
+		}
+		ratios := make([]round, len(s.Rounds))
+		for i, a := range s.Rounds {
+			b := results[at].Rounds[i]
+			ratios[i] = round{Rate: a.Rate / b.Rate, CPU: a.CPU / b.CPU, P99: a.P99 / b.P99}
+		}
+		rows += fmt.Sprintf("| %s |%s\n", s.Workload, strings.TrimSuffix(cells(ratios), " |"))
+	}
+	if rows == "" {
+		return ""
+	}
+	return "\n| Scrip ÷ " + reference + " | rate | CPU | p99 |\n| --- | ---: | ---: | ---: |\n" + rows
+}
+
+// spreads returns the rate, CPU time, p99 and heap across rounds.
+func spreads(rounds []round) (out [4]bench.Spread) {
+	for column := range out {
+		var values []float64
+		for _, r := range rounds {
+			values = append(values, [...]float64{r.Rate, r.CPU, r.P99, r.Heap}[column])
+		}
+		out[column] = bench.SpreadOf(values)
+	}
+	return out
+}
+
+func cells(rounds []round) (text string) {
+	for _, s := range spreads(rounds) {
+		if s.Max > 0 {
+			text += fmt.Sprintf(" %s (%s–%s)", short(s.Median), short(s.Min), short(s.Max))
+		}
+		text += " |"
+	}
+	return text
+}

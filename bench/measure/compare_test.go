@@ -1,0 +1,64 @@
+package main
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/bench"
+)
+
+// TestWorkloads runs every workload on every system, including the response checks and the audit.
+func TestWorkloads(t *testing.T) {
+	t.Parallel()
+	run := func(w workload, peers bool) {
+		t.Run(w.name, func(t *testing.T) {
+			t.Parallel()
+			c := comparison{common: common{binary: built(t), dir: t.TempDir()}, rounds: 1, duration: time.Minute, requests: 50}
+			systems := c.headlineSystems(&w)
+			if !peers {
+				systems = systems[:1]
+			}
+			w.connections = 4
+			if err := c.run(t.Context(), []workload{w}, func(*workload) []system { return systems }); err != nil {
+				t.Fatal(err)
+			}
+			for _, s := range c.results {
+				if r := s.Rounds[0]; r.Rate <= 0 || r.P99 <= 0 || (r.Heap > 0) != (s.System == systemScrip) {
+					t.Errorf("%+v", s)
+				}
+			}
+		})
+	}
+	for _, w := range headlineWorkloads[1:3] { // the others differ only in connections
+		run(w, installedRedis(t))
+	}
+	for _, w := range featureWorkloads[1:] {
+		run(w, false)
+	}
+}
+
+func TestUnexpectedResponsesFailARound(t *testing.T) {
+	t.Parallel()
+	for key, w := range map[string]workload{"quantity_exceeded": {}, "not_found": {soldOut: true}} {
+		counts := map[string]int64{key: 1}
+		for _, r := range []*bench.Result{{Refusals: counts}, {Failures: counts}} {
+			if err := w.check(r); err == nil || !strings.Contains(err.Error(), key) {
+				t.Errorf("%s: got %v", key, err)
+			}
+		}
+	}
+}
+
+func fixedResults() []series {
+	return []series{
+		{"checkout", systemScrip, []round{{50_000, 4, 20, 900, 0}, {60_000, 5, 10, 1000, 0}, {39_000, 6, 30, 1100, 0}}},
+		{"checkout", systemService, []round{{25_000, 8, 40, 0, 0}, {30_000, 5, 40, 0, 0}, {26_000, 3, 40, 0, 0}}},
+	}
+}
+
+func TestComparisonTables(t *testing.T) {
+	t.Parallel()
+	r := fixedResults()
+	golden(t, "headline.md", readmeSummary(r)+"\n"+resultsTable(r)+ratiosTable(r, systemService))
+}

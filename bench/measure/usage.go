@@ -1,0 +1,83 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// A system is idle when each process uses, on average, at most idleCPU in an idleWindow.
+const (
+	idleWindow = 150 * time.Millisecond
+	idleCPU    = 10 * time.Millisecond
+	idleWait   = time.Minute
+)
+
+// usage is summed over all processes of a system, since they started.
+type usage struct {
+	cpu     time.Duration
+	heap    float64 // bytes allocated; Scrip only
+	viewLag float64 // records not yet indexed
+}
+
+func (t *target) usage(ctx context.Context) (u usage, err error) {
+	for _, node := range t.nodes {
+		text, err := node.ops(ctx, "/metrics")
+		if err != nil {
+			return u, err
+		}
+		heap, heapErr := sumMetric(text, "go_memstats_alloc_bytes_total")
+		lag, lagErr := sumMetric(text, "scrip_views_lag_records")
+		if err := errors.Join(heapErr, lagErr); err != nil {
+			return u, err
+		}
+		u.heap += heap
+		u.viewLag += lag
+	}
+	u.cpu, err = processorTimeOf(t.pids)
+	return u, err
+}
+
+// usageWhenIdle waits until the views have caught up and compactions and snapshots have finished.
+func (t *target) usageWhenIdle(ctx context.Context) (usage, error) {
+	ctx, cancel := context.WithTimeout(ctx, idleWait)
+	defer cancel()
+	for previous := -time.Hour; ; {
+		cpu, err := processorTimeOf(t.pids)
+		if err != nil {
+			return usage{}, err
+		}
+		// Reading metrics costs the server CPU time and heap, so it is not done on every poll.
+		if cpu-previous <= idleCPU*time.Duration(len(t.pids)) {
+			if u, err := t.usage(ctx); err != nil || u.viewLag == 0 {
+				return u, err
+			}
+		}
+		previous = cpu
+		select {
+		case <-ctx.Done():
+			return usage{}, fmt.Errorf("wait for background work: %w", ctx.Err())
+		case <-time.After(idleWindow):
+		}
+	}
+}
+
+// sumMetric adds up the Prometheus samples that start with prefix.
+func sumMetric(text, prefix string) (sum float64, err error) {
+	if !strings.Contains(text, "\n"+prefix) {
+		return 0, fmt.Errorf("metric %s is missing", prefix)
+	}
+	for line := range strings.SplitSeq(text, "\n") {
+		if strings.HasPrefix(line, prefix) {
+			v, err := strconv.ParseFloat(line[strings.LastIndexByte(line, ' ')+1:], 64)
+			if err != nil {
+				return 0, err
+			}
+			sum += v
+		}
+	}
+	return sum, nil
+}

@@ -1,0 +1,119 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const (
+	appID    = "app"
+	appToken = "token-0123456789abcdef0123456789"
+	hotCode  = "HOT"
+	codeSeed = 1
+	// uniqueRateMax sizes the import of unique codes. A round ends early if they run out.
+	uniqueRateMax = 50_000
+)
+
+// workload is a checkout, or a variation of it. A checkout redeems a code that is limited to once
+// per customer, with a new customer, three order lines and an idempotency key, and gets the full
+// response.
+type workload struct {
+	name        string
+	connections int
+	kind        bench.Kind // Redeem, Validate or Qualify
+	extraLines  int
+	extraCodes  []string // stacked on the hot code
+	soldOut     bool     // the code has a single use
+	ruled       bool     // the code's campaign has a validation rule and a budget
+	unique      bool     // each request has its own code
+	codes       uint64   // number of unique codes to import
+	followers   int
+}
+
+func (w *workload) label() string {
+	if w.connections == 1 {
+		return w.name + ", 1 connection"
+	}
+	return fmt.Sprintf("%s, %d connections", w.name, w.connections)
+}
+
+// check rejects a round with unexpected responses, which would cost less than the expected ones.
+func (w *workload) check(r *bench.Result) error {
+	if len(r.Failures) > 0 {
+		return fmt.Errorf("requests failed: %v", r.Failures)
+	}
+	for key, n := range r.Refusals {
+		if !w.soldOut || key != wire.KeyQuantityExceeded {
+			return fmt.Errorf("%d requests were declined with %s", n, key)
+		}
+	}
+	if r.Sent == 0 || len(r.Kinds) == 0 {
+		return errors.New("no request completed; increase -duration")
+	}
+	return nil
+}
+
+// body returns the request body, with # in place of the request's key and $ of its unique code.
+func (w *workload) body() string {
+	var lines, codes []string
+	amount := 0
+	for i := range 3 + w.extraLines {
+		quantity, price := [...]int{1, 2, 1}[i%3], [...]int{5000, 2500, 2500}[i%3]
+		amount += quantity * price
+		lines = append(lines, fmt.Sprintf(`{"source_id":"p%d","related_object":"product","quantity":%d,"price":%d}`, i+1, quantity, price))
+	}
+	cart := fmt.Sprintf(`"customer":{"source_id":"c#","email":"c#@shop.example"},"order":{"source_id":"o#","amount":%d,"items":[%s]}`,
+		amount, strings.Join(lines, ","))
+	if w.kind == bench.Qualify {
+		return "{" + cart + "}"
+	}
+	first := hotCode
+	if w.unique {
+		first = "$"
+	}
+	for _, code := range append([]string{first}, w.extraCodes...) {
+		codes = append(codes, `{"object":"voucher","id":"`+code+`"}`)
+	}
+	return `{"redeemables":[` + strings.Join(codes, ",") + "]," + cart + "}"
+}
+
+func (w *workload) peer(addr string) *bench.Peer {
+	path := map[bench.Kind]string{bench.Redeem: "redemptions", bench.Validate: "validations", bench.Qualify: "qualifications"}[w.kind]
+	return &bench.Peer{Address: addr, Protocol: func(s *bench.Shape) bench.Protocol {
+		length := len(strings.NewReplacer("#", s.Key(0), "$", s.Codes.Code(0)).Replace(w.body()))
+		request := "POST /v1/" + path + " HTTP/1.1\r\nHost: " + addr + "\r\nX-App-Id: " + appID + "\r\nX-App-Token: " + appToken +
+			"\r\nContent-Type: application/json\r\nIdempotency-Key: #\r\nContent-Length: " + strconv.Itoa(length) + "\r\n\r\n" + w.body()
+		return &template{Protocol: bench.NewHTTP(addr, bench.Credentials{}, s), shape: s, op: bench.Op{Kind: w.kind}, parts: strings.Split(request, "#")}
+	}}
+}
+
+// template is the HTTP protocol with a workload's request.
+type template struct {
+	bench.Protocol
+	shape *bench.Shape
+	op    bench.Op
+	parts []string // separated by the key
+}
+
+// AppendRequest renders the request with the key and code of op.
+func (t *template) AppendRequest(dst []byte, op *bench.Op) []byte {
+	dst = append(dst, t.parts[0]...)
+	for _, part := range t.parts[1:] {
+		before, after, hasCode := strings.Cut(part, "$")
+		dst = append(t.shape.AppendKey(dst, op.Key), before...)
+		if hasCode {
+			dst = append(t.shape.Codes.Append(dst, op.Code), after...)
+		}
+	}
+	return dst
+}
+
+// Judge classifies the response according to the workload's kind of request.
+func (t *template) Judge(_ *bench.Op, r *bench.Reply, v *bench.Verdict) {
+	t.Protocol.Judge(&t.op, r, v)
+}
