@@ -180,21 +180,22 @@ mutants-changed: ## run the mutants of files changed since CI_BASE or main, or a
 	if changes=$$(scripts/changed.sh); then go run ./internal/dev/mutants -changed -- $$changes; else go run ./internal/dev/mutants; fi
 
 .PHONY: bench-check
-bench-check: ## hold the hot path's stages against what was recorded of their allocations and instructions
-	go run ./internal/dev/benchcheck
+bench-check: ## compare allocations and instructions with the recorded values (BENCH_FLAGS=-record updates them)
+	@scripts/bench-check-deps.sh
+	go run ./internal/dev/benchcheck $(BENCH_FLAGS)
 
 # BENCH_FLAGS is for all that bin/measure does: -quick, -dir DIR; `bin/measure peers -h` lists them all.
 # The machine should do nothing else meanwhile.
 .PHONY: bench-peers
-bench-peers: build bin/measure ## Scrip beside Redis, PostgreSQL and a bare handler, into docs/concepts/benchmarks.md (quarter of an hour)
+bench-peers: build bin/measure ## minimal redemptions on Scrip, PostgreSQL and a bare handler, into docs/concepts/benchmarks.md (quarter of an hour)
 	bin/measure peers $(BENCH_FLAGS)
 
 .PHONY: bench-headline
-bench-headline: build bin/measure ## one hot code on Scrip, a home-made service, Redis, PostgreSQL and a bare handler in turn, into README.md and docs/concepts/benchmarks.md (five minutes)
+bench-headline: build bin/measure ## a checkout on Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (three minutes)
 	bin/measure headline $(BENCH_FLAGS)
 
 .PHONY: bench-features
-bench-features: build bin/measure ## what a rule, several codes, a validation and a qualification cost beside a plain redemption, into docs/concepts/benchmarks.md (two minutes)
+bench-features: build bin/measure ## variations of the checkout, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' compares two builds (three minutes)
 	bin/measure features $(BENCH_FLAGS)
 
 .PHONY: bench-scale

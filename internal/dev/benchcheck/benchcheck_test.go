@@ -16,9 +16,10 @@ func TestCompare(t *testing.T) {
 	}{
 		{"the same", was, false},
 		{"better", row{allocs: 1, bytes: 500, instructions: 900}, false},
-		{"one allocation more", row{allocs: 3, bytes: 600, instructions: 1000}, true},
+		{"at the limits", row{allocs: 3, bytes: 724, instructions: 1050}, false},
+		{"two more allocations", row{allocs: 4, bytes: 600, instructions: 1000}, true},
 		{"larger ones", row{allocs: 2, bytes: 760, instructions: 1000}, true},
-		{"more work", row{allocs: 2, bytes: 600, instructions: 1101}, true},
+		{"more work", row{allocs: 2, bytes: 600, instructions: 1051}, true},
 		{"not counted here", row{allocs: 2, bytes: 600}, false},
 	} {
 		if got := was.compare(&c.got); (got != "") != c.worse {
@@ -26,6 +27,9 @@ func TestCompare(t *testing.T) {
 		}
 	}
 	uncounted := row{allocs: 2, bytes: 600}
+	if uncounted.compare(&row{allocs: 3, bytes: 600}) == "" {
+		t.Error("an extra allocation in a stage passed")
+	}
 	if got := uncounted.compare(&row{allocs: 2, bytes: 600, instructions: 1e9}); got != "" {
 		t.Errorf("nothing was recorded to compare with: %q", got)
 	}
@@ -39,10 +43,10 @@ func TestReadsWhatGoPrints(t *testing.T) {
 	if err := r.read([]byte("BenchmarkStageRender   \t   20000\t      1910 ns/op\t     629 B/op\t       2 allocs/op\n")); err != nil || r.bytes != 629 || r.allocs != 2 {
 		t.Errorf("%+v, %v", r, err)
 	}
-	if n, err := instructions([]byte("some noise\n123456,,instructions:u,1000,100.00,,\n")); err != nil || n != 123456 {
+	if n, err := instructions([]byte("some noise\n==7== I   refs:      123,456\n")); err != nil || n != 123456 {
 		t.Errorf("%v, %v", n, err)
 	}
-	if _, err := instructions([]byte("<not supported>,,instructions:u,0,100.00,,\n")); err == nil {
+	if _, err := instructions([]byte("PASS\n")); err == nil {
 		t.Error("a counter that is not there counts")
 	}
 }

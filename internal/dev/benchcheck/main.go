@@ -6,20 +6,23 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 )
 
 const recordedFile = "internal/dev/benchcheck/recorded.txt"
 
 func main() {
 	record := flag.Bool("record", false, "write what is measured now into "+recordedFile)
+	only := flag.String("only", "", "run only benchmarks whose name contains this text")
 	flag.Parse()
-	if err := run(*record); err != nil {
+	if err := run(*record, *only); err != nil {
 		fmt.Fprintln(os.Stderr, "benchcheck:", err)
 		os.Exit(1)
 	}
 }
 
-func run(record bool) error {
+func run(record bool, only string) error {
 	text, err := os.ReadFile(recordedFile)
 	if err != nil {
 		return err
@@ -33,20 +36,29 @@ func run(record bool) error {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(dir) }() // a leftover in the temporary directory harms nobody
-	counted := countsInstructions()
-	if !counted {
-		fmt.Println("benchcheck: this machine counts no instructions (perf stat -e instructions:u); allocations only")
+	selected := func(r row) bool { return strings.Contains(r.name, only) }
+	if !slices.ContainsFunc(wanted, selected) {
+		return fmt.Errorf("-only: no benchmark name contains %q", only)
+	}
+	if !countsInstructions {
+		fmt.Println("benchcheck: instructions are counted only on linux/amd64; checking allocations")
 	}
 	var worse int
-	got := make([]row, len(wanted))
+	got := slices.Clone(wanted)
 	for i := range wanted {
-		got[i], err = measure(&wanted[i], filepath.Join(dir, "bench.test"), counted)
+		if !selected(wanted[i]) {
+			continue
+		}
+		got[i], err = measure(&wanted[i], filepath.Join(dir, "bench.test"), record)
 		if err != nil {
 			return fmt.Errorf("%s %s: %w", wanted[i].pkg, wanted[i].name, err)
 		}
 		verdict := wanted[i].compare(&got[i])
 		if verdict != "" {
 			worse++
+		}
+		if got[i].wholeProcess() && countsInstructions {
+			verdict = fmt.Sprintf("%.0f instructions  %s", got[i].instructions, verdict)
 		}
 		fmt.Printf("%-12s %-34s %6.2f allocs %8.0f B  %s\n", got[i].pkg, got[i].name, got[i].allocs, got[i].bytes, verdict)
 	}
@@ -58,7 +70,7 @@ func run(record bool) error {
 		return os.WriteFile(recordedFile, out.Bytes(), 0o644)
 	}
 	if worse > 0 {
-		return fmt.Errorf("%d benchmarks are worse than recorded; find out why, or record them again and say why", worse)
+		return fmt.Errorf("%d benchmarks are worse than recorded; fix the regression, or run make bench-check BENCH_FLAGS=-record and explain it in the commit", worse)
 	}
 	return nil
 }

@@ -1,43 +1,51 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 )
 
-// measure builds the benchmark's package into binary and runs it.
-func measure(want *row, binary string, counted bool) (row, error) {
-	got := row{pkg: want.pkg, name: want.name, iterations: want.iterations}
+// wholeProcessRuns is how often the allocations of a whole-process benchmark are measured.
+const wholeProcessRuns = 5
+
+// measure builds the benchmark's package into binary and runs it. Of several runs, it returns the
+// worst for recording and the best for comparing, so that background work cannot fail the check.
+func measure(want *row, binary string, record bool) (got row, err error) {
+	got = *want
 	build := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-o", binary, "./"+want.pkg)
 	if out, err := build.CombinedOutput(); err != nil {
 		return got, fmt.Errorf("build: %w\n%s", err, out)
 	}
-	out, err := want.command(binary, want.iterations).CombinedOutput()
-	if err != nil {
-		return got, fmt.Errorf("run: %w\n%s", err, out)
+	runs := 1
+	if want.wholeProcess() {
+		runs = wholeProcessRuns
 	}
-	if err := got.read(out); err != nil {
-		return got, err
+	var allocs, sizes []float64
+	for range runs {
+		out, err := want.command(binary, want.iterations).CombinedOutput()
+		if err != nil {
+			return got, fmt.Errorf("run: %w\n%s", err, out)
+		}
+		if err := got.read(out); err != nil {
+			return got, err
+		}
+		allocs, sizes = append(allocs, got.allocs), append(sizes, got.bytes)
 	}
-	if !counted {
-		return got, nil
+	got.allocs, got.bytes = slices.Min(allocs), slices.Min(sizes)
+	if record {
+		got.allocs, got.bytes = slices.Max(allocs), slices.Max(sizes)
 	}
-	once, err := want.instructionsOf(binary, want.iterations)
-	if err != nil {
-		return got, err
+	if want.wholeProcess() && countsInstructions {
+		got.instructions, err = want.countInstructions(binary)
 	}
-	thrice, err := want.instructionsOf(binary, 3*want.iterations)
-	if err != nil {
-		return got, err
-	}
-	got.instructions = (thrice - once) / float64(2*want.iterations)
-	return got, nil
+	return got, err
 }
 
 func (r *row) command(binary string, iterations int) *exec.Cmd {
@@ -53,6 +61,9 @@ func (r *row) arguments(iterations int) []string {
 func (r *row) in(c *exec.Cmd) *exec.Cmd {
 	c.Dir = filepath.FromSlash(r.pkg)
 	c.Env = append(os.Environ(), "GOMAXPROCS=1")
+	if r.wholeProcess() { // collections and preemption signals depend on timing
+		c.Env = append(c.Env, "GOGC=off", "GODEBUG=asyncpreemptoff=1")
+	}
 	return c
 }
 
@@ -82,35 +93,31 @@ func (r *row) read(out []byte) error {
 	return nil
 }
 
-// countsInstructions asks whether perf has a counter here; virtual machines often
-// have none.
-func countsInstructions() bool {
-	out, err := exec.Command("perf", "stat", "-x,", "-e", "instructions:u", "true").CombinedOutput()
-	if err != nil {
-		return false
-	}
-	_, err = instructions(out)
-	return err == nil
-}
+// countsInstructions is true on the platform for which instructions are recorded.
+const countsInstructions = runtime.GOOS == "linux" && runtime.GOARCH == "amd64"
 
-func (r *row) instructionsOf(binary string, iterations int) (float64, error) {
-	args := append([]string{"stat", "-x,", "-e", "instructions:u", binary}, r.arguments(iterations)...)
-	c := r.in(exec.Command("perf", args...))
-	var stderr bytes.Buffer
-	c.Stderr = &stderr
-	if err := c.Run(); err != nil {
-		return 0, fmt.Errorf("perf: %w\n%s", err, stderr.Bytes())
-	}
-	return instructions(stderr.Bytes())
-}
-
-// instructions reads perf's line "count,unit,event,…".
-func instructions(out []byte) (float64, error) {
-	for line := range strings.Lines(string(out)) {
-		count, rest, found := strings.Cut(line, ",")
-		if found && strings.Contains(rest, "instructions") {
-			return strconv.ParseFloat(count, 64)
+// countInstructions returns the instructions per operation. It subtracts a run of two iterations,
+// the fewest for which the testing package repeats the setup as it does for a long run.
+func (r *row) countInstructions(binary string) (float64, error) {
+	var counts [2]float64
+	for i, iterations := range [...]int{2, 2 + r.iterations} {
+		args := []string{"--tool=cachegrind", "--cache-sim=no", "--fair-sched=yes", "--cachegrind-out-file=" + binary + ".out", binary}
+		out, err := r.in(exec.Command("valgrind", append(args, r.arguments(iterations)...)...)).CombinedOutput()
+		if err != nil {
+			return 0, fmt.Errorf("valgrind: %w\n%s", err, out)
+		}
+		if counts[i], err = instructions(out); err != nil {
+			return 0, err
 		}
 	}
-	return 0, fmt.Errorf("perf said nothing of instructions:\n%s", out)
+	return (counts[1] - counts[0]) / float64(r.iterations), nil
+}
+
+// instructions parses Cachegrind's summary.
+func instructions(out []byte) (float64, error) {
+	match := regexp.MustCompile(`== I +refs: +([\d,]+)`).FindSubmatch(out)
+	if match == nil {
+		return 0, fmt.Errorf("valgrind reported no instruction count:\n%s", out)
+	}
+	return strconv.ParseFloat(strings.ReplaceAll(string(match[1]), ",", ""), 64)
 }

@@ -18,19 +18,26 @@ type row struct {
 	instructions float64 // 0: not counted
 }
 
+// wholeProcess reports whether the benchmark runs a full server. Only those count instructions.
+func (r *row) wholeProcess() bool { return r.instructions > 0 }
+
 // Tolerances. Allocations of pools that the collector empties in between make a
 // small noise; a new allocation on every operation is a whole one.
 const (
 	allocsSlack       = 0.25
 	bytesSlack        = 0.10
 	bytesFloor        = 64
-	instructionsSlack = 0.10
+	instructionsSlack = 0.05
 )
 
 // compare says what is worse in got; nothing if it is all right.
 func (r *row) compare(got *row) string {
+	allowed := r.allocs + allocsSlack
+	if r.wholeProcess() {
+		allowed++ // background work adds a fraction, and go test truncates the average
+	}
 	switch {
-	case got.allocs > r.allocs+allocsSlack:
+	case got.allocs > allowed:
 		return fmt.Sprintf("WORSE: %.2f allocations were recorded", r.allocs)
 	case got.bytes > r.bytes*(1+bytesSlack)+bytesFloor:
 		return fmt.Sprintf("WORSE: %.0f bytes were recorded", r.bytes)

@@ -1,0 +1,143 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"strconv"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/valyala/fasthttp"
+	"github.com/valyala/fasthttp/fasthttputil"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/httpapi"
+)
+
+const (
+	// connections is small enough that the server never sheds load, however slow the machine is.
+	connections = 16
+	// serialField is replaced by a number of the same width in each request.
+	serialField  = "#########"
+	firstSerial  = 100_000_000
+	checkoutBody = `{"redeemables":[{"object":"voucher","id":"HOT"}],` +
+		`"customer":{"source_id":"c#########","email":"c#########@shop.example"},` +
+		`"order":{"source_id":"o#########","amount":12500,"items":[` +
+		`{"source_id":"p1","related_object":"product","quantity":1,"price":5000},` +
+		`{"source_id":"p2","related_object":"product","quantity":2,"price":2500},` +
+		`{"source_id":"p3","related_object":"product","quantity":1,"price":2500}]}}`
+)
+
+// BenchmarkCheckout measures everything the process does for a checkout: HTTP, evaluation, the
+// log, apply and the views. The disk and network are in memory and requests are sent in lockstep,
+// so that batch sizes do not depend on the machine.
+func BenchmarkCheckout(b *testing.B) {
+	c := newClients(b)
+	c.send(0, request("POST", "/v1/vouchers/HOT",
+		`{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null,"per_customer":1}}`))
+	c.receive(0)
+	c.checkouts(16 * connections) // fills the pools
+	b.ReportAllocs()
+	b.ResetTimer()
+	c.checkouts(b.N)
+	b.StopTimer()
+}
+
+// clients are connections to a server in this process. They do not allocate per checkout.
+type clients struct {
+	b        *testing.B
+	conns    [connections]net.Conn
+	readers  [connections]*bufio.Reader
+	response fasthttp.Response
+	sent     int64
+}
+
+func newClients(b *testing.B) *clients {
+	c := &clients{b: b}
+	log := slog.New(slog.DiscardHandler)
+	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), Logger: log, AppID: "app", AppToken: "token"})
+	c.check(err)
+	server, err := httpapi.New(httpapi.Config{Engine: e, Logger: log})
+	c.check(err)
+	listener := fasthttputil.NewInmemoryListener()
+	served := make(chan error, 1)
+	go func() { served <- server.Serve(listener) }()
+	b.Cleanup(func() {
+		c.check(errors.Join(server.Shutdown(context.Background()), e.Close()))
+		if err := <-served; !errors.Is(err, fasthttputil.ErrInmemoryListenerClosed) {
+			c.check(err)
+		}
+	})
+	for i := range c.conns {
+		conn, err := listener.Dial()
+		c.check(err)
+		b.Cleanup(func() { c.check(conn.Close()) })
+		c.conns[i], c.readers[i] = conn, bufio.NewReader(conn)
+	}
+	return c
+}
+
+func request(method, path, body string) []byte {
+	return fmt.Appendf(nil, "%s %s HTTP/1.1\r\nHost: localhost\r\nX-App-Id: app\r\nX-App-Token: token\r\n"+
+		"Content-Type: application/json\r\nIdempotency-Key: %s\r\nContent-Length: %d\r\n\r\n%s", method, path, serialField, len(body), body)
+}
+
+// checkouts sends n checkouts and returns when the views list them.
+func (c *clients) checkouts(n int) {
+	parts := bytes.Split(request("POST", "/v1/redemptions", checkoutBody), []byte(serialField))
+	var text []byte
+	for ; n > 0; n -= connections {
+		for i := range min(n, connections) {
+			c.sent++
+			text = append(text[:0], parts[0]...)
+			for _, part := range parts[1:] {
+				text = append(strconv.AppendInt(text, firstSerial+c.sent, 10), part...)
+			}
+			c.send(i, text)
+		}
+		for i := range min(n, connections) {
+			c.receive(i)
+		}
+	}
+	c.awaitViews()
+}
+
+func (c *clients) awaitViews() {
+	poll, timeout := time.Tick(200*time.Millisecond), time.After(5*time.Minute)
+	for {
+		c.send(0, request("GET", "/v1/redemptions?limit=1", ""))
+		if bytes.Contains(c.receive(0), fmt.Appendf(nil, `"total":%d`, c.sent)) {
+			return
+		}
+		select {
+		case <-poll:
+		case <-timeout:
+			c.b.Fatalf("the views do not list %d redemptions: %s", c.sent, c.response.Body())
+		}
+	}
+}
+
+func (c *clients) send(i int, text []byte) {
+	_, err := c.conns[i].Write(text)
+	c.check(err)
+}
+
+func (c *clients) receive(i int) []byte {
+	c.check(c.response.Read(c.readers[i]))
+	if c.response.StatusCode() != fasthttp.StatusOK {
+		c.b.Fatalf("status %d: %s", c.response.StatusCode(), c.response.Body())
+	}
+	return c.response.Body()
+}
+
+func (c *clients) check(err error) {
+	if err != nil {
+		c.b.Fatal(err)
+	}
+}
