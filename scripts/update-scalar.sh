@@ -12,4 +12,9 @@ trap 'rm -rf "$work"' EXIT
 package=$work/$(npm pack --silent --pack-destination "$work" "@scalar/api-reference@$version")
 echo "$sha256  $package" | sha256sum --check --quiet
 tar -xzOf "$package" package/dist/browser/standalone.js | gzip -9n >"$work/scalar.js.gz"
-mv "$work/scalar.js.gz" internal/apidocs/static/
+
+# Install the dependencies for their license files only.
+notices=$PWD/scripts/scalar-notices.mjs
+npm install --prefix "$work" --ignore-scripts --no-audit --no-fund --loglevel=error "$package"
+(cd "$work" && node "$notices" >scalar.NOTICES)
+mv "$work/scalar.js.gz" "$work/scalar.NOTICES" internal/apidocs/static/

@@ -37,6 +37,7 @@ func Handlers() map[string]Handler {
 		"/docs/start.js":       serve(typeScript, embedded("start.js")),
 		"/docs/scalar.js":      serve(typeScript, embedded("scalar.js.gz")),
 		"/docs/scalar.LICENSE": serve("text/plain; charset=utf-8", embedded("scalar.LICENSE")),
+		"/docs/scalar.NOTICES": serve("text/plain; charset=utf-8", embedded("scalar.NOTICES")),
 		"/openapi.yaml":        serve("application/yaml", func() (file, error) { return compress([]byte(docs.OpenAPI())) }),
 	}
 }
