@@ -28,6 +28,7 @@
 //	store.go   opens a directory and finds records; files.go keeps few files open
 //	write.go   writes a segment; repair.go removes what a failed write left
 //	format.go  the format of a segment; table.go its indexes; segment.go reads one
+//	scan.go    sequential reads; summary.go filters that span recent segments
 //	list.go    which segments there are
 //	send.go    sends segments to another node
 //	copy.go    backups, and the check of a whole directory

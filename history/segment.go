@@ -18,9 +18,6 @@ const (
 	unfinishedName = "next.new"
 	// guessBytes is read of a record at once: most are shorter.
 	guessBytes = 512
-	// placesMax bounds the records of one trace that are looked at in a segment, the
-	// newest. Two traces of 64 keyed bits are equal by chance once in a billion years.
-	placesMax = 8
 )
 
 func segmentName(first, last uint64) string {
@@ -157,7 +154,7 @@ func (g *segment) memory() (n int64) {
 // any. The sequence of a record is not known before it is read: its frame is checked
 // against the one that seqOf finds in it.
 func (g *segment) lookup(dst []byte, index int, key uint64, seqOf func([]byte) uint64, match func([]byte) bool) ([]byte, error) {
-	places, err := g.index[index].find(key, make([]uint32, 0, placesMax))
+	places, err := g.index[index].find(key, make([]uint32, 0, 8))
 	if err != nil {
 		return dst, fmt.Errorf("segment %s: %w", g.name, err)
 	}

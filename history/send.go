@@ -3,7 +3,6 @@ package history
 import (
 	"bufio"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"io"
 	"sort"
@@ -43,13 +42,10 @@ func (s *Store) Send(w io.Writer, after uint64) error {
 		_, err := w.Write(o.encode())
 		return err
 	}
-	g, at := all[i], uint64(headerBytes)
-	if after+1 > g.first {
-		places, err := g.index[bySeq].find(after+1, make([]uint32, 0, placesMax))
-		if err != nil || len(places) != 1 {
-			return errors.Join(err, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, g.name, after+1))
-		}
-		at = uint64(places[0])
+	g := all[i]
+	at, err := g.offsetOf(after + 1)
+	if err != nil {
+		return err
 	}
 	o = Offer{Last: g.last, Chain: g.chain, Bytes: int64(g.dataEnd - at)}
 	if _, err := w.Write(o.encode()); err != nil {

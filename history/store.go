@@ -23,6 +23,9 @@ type Config struct {
 	Seq func(record []byte) uint64
 	// FilterBytes bounds the filters in memory; default DefaultFilterBytes.
 	FilterBytes int64
+	// SummaryMillis is the period, back from the newest record, in which the cost of Newest for an
+	// unknown trace barely depends on the number of segments. It takes 1.3 to 5 bytes per trace.
+	SummaryMillis int64
 }
 
 // DefaultFilterBytes is enough for 500 million traces.
@@ -30,9 +33,10 @@ const DefaultFilterBytes = 1 << 30
 
 // Store is an open history. See the package comment.
 type Store struct {
-	cfg      Config
-	segments atomic.Pointer[[]*segment] // in order; replaced whole by the writer
-	durable  atomic.Uint64
+	cfg       Config
+	segments  atomic.Pointer[[]*segment] // in order; replaced whole by the writer
+	durable   atomic.Uint64
+	summaries atomic.Pointer[[]summary] // in order; replaced whole by the writer
 
 	files *files
 
@@ -49,6 +53,7 @@ func Open(cfg Config) (*Store, error) {
 	}
 	s := &Store{cfg: cfg, files: newFiles(cfg.FS, cfg.Dir)}
 	s.segments.Store(new([]*segment))
+	s.summaries.Store(new([]summary))
 	if err := s.load(); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the history in %s: %w", cfg.Dir, err), s.Close())
 	}
@@ -142,6 +147,7 @@ func (s *Store) publish(all []*segment) error {
 			}
 		}
 	}
+	s.summarize(all)
 	s.segments.Store(&all)
 	if len(all) > 0 {
 		s.durable.Store(all[len(all)-1].last)
@@ -213,7 +219,9 @@ func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte)
 		return dst, err
 	}
 	defer done()
-	for _, g := range slices.Backward(all) {
+	summaries := *s.summaries.Load()
+	for i := candidate(summaries, len(all)-1, trace); i >= 0; i = candidate(summaries, i-1, trace) {
+		g := all[i]
 		if g.last < from {
 			break
 		}
@@ -241,6 +249,9 @@ func (s *Store) Stats() (st Stats) {
 		st.Records += g.last - g.first + 1
 		st.Bytes += g.size
 		st.Memory += g.memory()
+	}
+	for _, m := range *s.summaries.Load() {
+		st.Memory += int64(len(m.words)) * 8
 	}
 	return st
 }

@@ -97,8 +97,7 @@ func (t *table) page(n int, buf *[pageBytes]byte) ([]byte, error) {
 	return buf[:count*entryBytes], nil
 }
 
-// find appends the places that have the key, in order of the records. Of more than
-// the capacity of places it keeps the newest.
+// find appends the places that have the key, in order of the records.
 func (t *table) find(key uint64, places []uint32) ([]uint32, error) {
 	first := sort.Search(len(t.firstKeys), func(i int) bool { return t.firstKeys[i] >= key })
 	var buf [pageBytes]byte
@@ -113,9 +112,6 @@ func (t *table) find(key uint64, places []uint32) ([]uint32, error) {
 		count := len(page) / entryBytes
 		i := sort.Search(count, func(i int) bool { return binary.LittleEndian.Uint64(page[i*entryBytes:]) >= key })
 		for ; i < count && binary.LittleEndian.Uint64(page[i*entryBytes:]) == key; i++ {
-			if len(places) == cap(places) {
-				places = places[:copy(places, places[1:])]
-			}
 			places = append(places, binary.LittleEndian.Uint32(page[i*entryBytes+8:]))
 		}
 	}

@@ -1,0 +1,80 @@
+package history
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
+	"sort"
+)
+
+const scanBufferBytes = 64 << 10
+
+// Before returns the last record of the segments that end at or before stamp, or 0.
+func (s *Store) Before(stamp int64) uint64 {
+	all := *s.segments.Load()
+	if i := firstAfter(all, stamp); i > 0 {
+		return all[i-1].last
+	}
+	return 0
+}
+
+// firstAfter returns the index of the first segment that ends after stamp. If the clock was turned
+// back, stamps are not sorted, but everything before the result still precedes an older record.
+func firstAfter(all []*segment, stamp int64) int {
+	return sort.Search(len(all), func(i int) bool { return all[i].lastStamp > stamp })
+}
+
+// Scan reads the records in (after, upTo] sequentially. A record is valid until visit returns.
+func (s *Store) Scan(after, upTo uint64, visit func(record []byte) error) error {
+	all, done, err := s.reading()
+	if err != nil {
+		return err
+	}
+	defer done()
+	for i := sort.Search(len(all), func(i int) bool { return all[i].last > after }); after < upTo; i++ {
+		if i == len(all) {
+			return ErrNotFound
+		}
+		g := all[i]
+		if err := g.scan(after+1, min(upTo, g.last), visit); err != nil {
+			return fmt.Errorf("segment %s: %w", g.name, err)
+		}
+		after = g.last
+	}
+	return nil
+}
+
+func (g *segment) scan(first, last uint64, visit func(record []byte) error) error {
+	at, err := g.offsetOf(first)
+	if err != nil {
+		return err
+	}
+	in := bufio.NewReaderSize(io.NewSectionReader(g.file, int64(at), int64(g.dataEnd-at)), scanBufferBytes)
+	var frame []byte
+	for seq := first; seq <= last; seq++ {
+		if frame, err = readFrame(in, frame); err != nil {
+			return err
+		}
+		record, err := decodeFrame(frame, seq)
+		if err != nil {
+			return err
+		}
+		if err := visit(record); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// offsetOf returns the file offset of a record of the segment.
+func (g *segment) offsetOf(seq uint64) (uint64, error) {
+	if seq <= g.first {
+		return headerBytes, nil
+	}
+	places, err := g.index[bySeq].find(seq, nil)
+	if err != nil || len(places) != 1 {
+		return 0, errors.Join(err, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, g.name, seq))
+	}
+	return uint64(places[0]), nil
+}
