@@ -10,6 +10,11 @@ const (
 	// goBytesMin is what the Go heap needs in any case: below it the collector would run
 	// without end.
 	goBytesMin = 128 << 20
+	// heapBaseBytes covers the memtables and caches of both Pebble stores, which are on the Go heap,
+	// and requests in flight.
+	heapBaseBytes = 224 << 20
+	// runtimeBytes counts against the limit without being heap: stacks and collector metadata.
+	runtimeBytes = 32 << 20
 	// otherBytes are neither records nor the Go heap: the program, stacks of threads, the
 	// unused ends of the records' regions.
 	otherBytes = 48 << 20
@@ -28,6 +33,17 @@ func (m Memory) Budget() int64 {
 // Holds reports that records of so many bytes fit beside the process.
 func (m Memory) Holds(budget int64) bool {
 	return m.Bytes == 0 || budget+ProcessBytes <= m.Bytes || budget <= m.Budget()
+}
+
+// HeapLimit is the soft memory limit of the Go runtime, given its live heap. It follows the budget,
+// but leaves room for half the live heap again, so that the collector does not thrash while the
+// machine has memory.
+func (m Memory) HeapLimit(budget, live int64) int64 {
+	limit := max(heapBaseBytes+budget, live+live/2+runtimeBytes)
+	if most := m.ForGo(budget); most > 0 {
+		return min(limit, most)
+	}
+	return limit
 }
 
 // ForGo is how far the Go heap may grow beside a budget before the collector works

@@ -1,0 +1,17 @@
+package machine
+
+import "testing"
+
+func TestHeapLimit(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ machine, live, want int64 }{ // in MiB
+		{0, 100, 320},
+		{8192, 100, 320},
+		{8192, 400, 632},
+		{512, 400, 368},
+	} {
+		if got := (Memory{Bytes: c.machine << 20}).HeapLimit(96<<20, c.live<<20) >> 20; got != c.want {
+			t.Errorf("%+v: got %d", c, got)
+		}
+	}
+}
