@@ -235,7 +235,17 @@ func TestOrdersAreWrittenOnce(t *testing.T) {
 
 // Without it a cancelled order keeps its codes used, gives them back twice, or only when the
 // process lives long enough.
-func TestACancelledOrderGivesBackOnce(t *testing.T) {
+func TestACancelledOrderGivesBackOnce(t *testing.T) { testRefundAfterCrash(t, (*world).reopen) }
+
+func TestEarlyArchiveKeepsPendingRefunds(t *testing.T) {
+	testRefundAfterCrash(t, func(w *world) {
+		w.archiveEarly()
+		w.advance(2 * day)
+		w.restartFromSnapshot()
+	})
+}
+
+func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	w := newWorld(t, 1)
 	ctx := t.Context()
 	w.shop().Create("A", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
@@ -278,7 +288,7 @@ func TestACancelledOrderGivesBackOnce(t *testing.T) {
 		t.Fatalf("%+v, %v", reply, err)
 	}
 	uses(1)
-	w.reopen()
+	restart(w)
 	w.offers.FindGiveBacks(ctx, 0, 0, w.core.Shards[0].State.LastSeq())
 	if len(w.offers.GiveBacks.List()) == 0 && w.used("A") != 0 {
 		t.Fatal("the next start does not find the order")

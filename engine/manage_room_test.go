@@ -48,7 +48,7 @@ func TestRedemptionsHaveTheirRoom(t *testing.T) {
 	var log locked
 	w.Engine = open(t, w.fs, func(c *Config) {
 		c.Clock, c.MemoryBudgetBytes, c.Logger = w.clock, held, slog.New(slog.NewTextHandler(&log, nil))
-	})
+	}, withoutEarlyArchiving)
 	if text := log.String(); !strings.Contains(text, "redemptions are rejected") || strings.Contains(text, "redemptions continue") {
 		t.Errorf("the log of a server that refuses redemptions says:\n%s", text)
 	}

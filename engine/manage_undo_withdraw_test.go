@@ -46,7 +46,7 @@ func undoWhileFull(t *testing.T) (w *world, undo string) {
 func (w *world) openWith(budget int64) {
 	w.t.Helper()
 	w.ok(w.Close())
-	w.Engine = open(w.t.(*testing.T), w.fs, func(c *Config) { c.Clock, c.MemoryBudgetBytes = w.clock, budget })
+	w.Engine = open(w.t.(*testing.T), w.fs, func(c *Config) { c.Clock, c.MemoryBudgetBytes = w.clock, budget }, withoutEarlyArchiving)
 	w.c = w.offers.Default()
 }
 
@@ -110,7 +110,7 @@ func TestACancelledUndoGivesTheCodesBack(t *testing.T) {
 
 // P7. Without it the codes are refused by the node that was asked alone, or until another one leads.
 func TestUndoneCodesRedeemOnNoNode(t *testing.T) {
-	c := newCluster(t, 3)
+	c := newCluster(t, 3, withoutEarlyArchiving)
 	a, b := c.lead(0), c.nodes[1]
 	for _, g := range a.core.Groups() {
 		a.ok(g.RaiseVersion(c.ctx, catalog.Format4))

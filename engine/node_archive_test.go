@@ -22,13 +22,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A journal that is full of young records must refuse, forget nothing, go on reading,
+// Without early archiving, a full journal must refuse, forget nothing, go on reading,
 // and be of use again by itself a day later (P3, P10).
 //
 //test:norace
 func TestAFullJournalRefusesAndRecovers(t *testing.T) {
 	ctx := context.Background()
-	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 1 << 20 })
+	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 1 << 20 }, withoutEarlyArchiving)
 	w.shop().Create("MANY", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	more := `,"metadata":{"long":"` + strings.Repeat("x", 4000) + `"}`
 	first, err := w.shop().Try("first", "MANY", more)

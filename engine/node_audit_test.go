@@ -81,6 +81,9 @@ func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
 		if noted(again.Engine) < want {
 			between++
 		}
+		if between%2 == 1 {
+			again.archiveEarly() // recovery must also find the change in the archive
+		}
 		now.Set(now.Now().Add(40 * time.Second))
 		for noted(again.Engine) < want {
 			time.Sleep(time.Millisecond) // sleep: polls a state

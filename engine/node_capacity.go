@@ -26,9 +26,12 @@ type CapacityAnswer struct {
 	Customers int64 `json:"customers_bytes"`
 	Records   int64 `json:"records_bytes"` // of redemptions in memory
 	Limits    int64 `json:"limits_bytes"`  // and of reservations
-	// Budget is what --memory-budget has to be; Resident what the process takes.
+	// Budget is the --memory-budget that keeps Hours of redemptions in memory; Resident what the process takes.
 	Budget   int64 `json:"memory_budget_bytes"`
 	Resident int64 `json:"resident_bytes"`
+	// MinBudget and MinResident suffice if redemptions are archived early instead of after Hours.
+	MinBudget   int64 `json:"min_memory_budget_bytes"`
+	MinResident int64 `json:"min_resident_bytes"`
 	// Shards is how many data directories it takes: the budget of one is bounded.
 	Shards int64 `json:"shards"`
 	// HistoryDay and HistoryMemoryDay are what a day of history takes on disk, and in
@@ -47,6 +50,8 @@ const (
 	// log goes back to the older one, over twice what gathers until a snapshot is made.
 	snapshotsOnDisk = 5
 	secondsADay     = 86400
+	// journalBytesMin holds several seconds of checkouts at full load while a segment is written.
+	journalBytesMin = 64 << 20
 	// lineBytes is a line of an order with ids, quantity, price, a name and some metadata.
 	lineBytes = 380
 	// packedFrom is where lines are packed, to packedPart of their size or less.
@@ -70,11 +75,15 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	}
 	need := shard.Estimate(&l)
 	a.Codes, a.Customers, a.Records, a.Limits = need.Codes, need.Customers, need.Records, need.Limits
-	a.Budget = max(need.Total()/63*64, (need.Fixed+need.Codes)/7*8) // shard/room.go says who may take how much
-	a.Shards = 1 + (a.Budget-1)/shard.BudgetBytesMax
+	// Permanent state stays below the alert at 80%, and records fill half of the rest at most.
+	permanent := need.Total() - need.Records
+	a.Budget = max((permanent+2*need.Records)/63*64, permanent/3*4)
+	a.MinBudget = min(a.Budget, max(permanent+journalBytesMin, permanent/3*4))
+	a.Shards = 1 + (a.MinBudget-1)/shard.BudgetBytesMax
 	a.HistoryDay = int64(q.Rate * secondsADay * float64(record+historyWays+2*historyTrace))
 	a.HistoryMemoryDay = int64(q.Rate * secondsADay * 2 * historyFilter)
 	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), offers.HistoryFiltersMax)
+	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
 	a.Disk = snapshotsOnDisk*need.Total() + int64(float64(a.HistoryDay)*q.Days) + jobs.RejectsBytesMax
 	return a
 }

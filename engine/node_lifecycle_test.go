@@ -270,7 +270,7 @@ func TestDiskWatermark(t *testing.T) {
 // A shard whose memory is spent refuses what would make it grow, and still rolls
 // back, switches and reads.
 func TestMemoryBudget(t *testing.T) {
-	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 128 << 10 })
+	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 128 << 10 }, withoutEarlyArchiving)
 	ctx := context.Background()
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	var last *wire.Redemption

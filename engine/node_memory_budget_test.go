@@ -21,7 +21,7 @@ import (
 //
 //test:norace
 func TestACrowdedNodeGrowsNoMore(t *testing.T) {
-	w := newWorld(t, 1)
+	w := newWorld(t, 1, withoutEarlyArchiving)
 	w.shop().Create("KEPT", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	w.crowd()
 	g := w.core.Shards[0]

@@ -7,21 +7,23 @@ import (
 )
 
 // historyDescs are the sizes of a shard's journal in memory and in the history.
-type historyDescs struct{ archived, journal, segments, records, disk, memory *prometheus.Desc }
+type historyDescs struct{ archived, early, permanent, journal, segments, records, disk, memory *prometheus.Desc }
 
 func describeHistory(desc func(room, name, help string, labels ...string) *prometheus.Desc) historyDescs {
 	return historyDescs{
-		archived: desc("shard", "sealed_seq", "Sequence number of the newest archived journal record.", "shard"),
-		journal:  desc("shard", "journal_bytes", "Bytes of the journal records in memory.", "shard"),
-		segments: desc("history", "segments", "Segments of the history.", "shard"),
-		records:  desc("history", "records", "Records in the history.", "shard"),
-		disk:     desc("history", "bytes", "Bytes of the history on disk.", "shard"),
-		memory:   desc("history", "memory_bytes", "Bytes of memory for the filters and indexes of the history.", "shard"),
+		archived:  desc("shard", "sealed_seq", "Sequence number of the newest archived journal record.", "shard"),
+		early:     desc("shard", "early_archived_seq", "Sequence number of the newest journal record archived under memory pressure.", "shard"),
+		permanent: desc("shard", "permanent_bytes", "Bytes of the memory budget that archiving cannot free: codes, customers, counters and reservations.", "shard"),
+		journal:   desc("shard", "journal_bytes", "Bytes of the journal records in memory.", "shard"),
+		segments:  desc("history", "segments", "Segments of the history.", "shard"),
+		records:   desc("history", "records", "Records in the history.", "shard"),
+		disk:      desc("history", "bytes", "Bytes of the history on disk.", "shard"),
+		memory:    desc("history", "memory_bytes", "Bytes of memory for the filters and indexes of the history.", "shard"),
 	}
 }
 
 func (d *historyDescs) describe(ch chan<- *prometheus.Desc) {
-	for _, one := range []*prometheus.Desc{d.archived, d.journal, d.segments, d.records, d.disk, d.memory} {
+	for _, one := range []*prometheus.Desc{d.archived, d.early, d.permanent, d.journal, d.segments, d.records, d.disk, d.memory} {
 		ch <- one
 	}
 }
@@ -31,6 +33,9 @@ func (d *historyDescs) collect(gauge gaugeFunc, g *core.ShardGroup, shard string
 	_, bytes := g.State.Archivable(0)
 	s := g.History.Stats()
 	gauge(d.archived, float64(archived), shard)
+	early, _ := g.State.EarlyArchive()
+	gauge(d.early, float64(early), shard)
+	gauge(d.permanent, float64(g.State.Pressure().Permanent), shard)
 	gauge(d.journal, float64(bytes), shard)
 	gauge(d.segments, float64(s.Segments), shard)
 	gauge(d.records, float64(s.Records), shard)

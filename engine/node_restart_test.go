@@ -25,7 +25,7 @@ func (w *world) second(role string) Call {
 //
 //test:norace
 func TestAnotherBudgetKeepsTheHistory(t *testing.T) {
-	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 256 << 10 })
+	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 256 << 10 }, withoutEarlyArchiving)
 	w.shop().Create("A", tenPercentManyTimes)
 	for n := 0; ; n++ {
 		if _, err := w.shop().Try(fmt.Sprint("k", n), "A", ""); err != nil {

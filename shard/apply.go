@@ -9,13 +9,21 @@ import (
 // apply decides one command.
 func (s *Shard) apply(cmd []byte, r *Reply) error {
 	h := &s.header
-	body, err := DecodeHeader(cmd, h)
+	body, check, err := decodeCommand(cmd, h)
 	if err != nil {
 		return err
 	}
 	if !s.owns(h.Slot) || h.Epoch != s.cfg.Epoch {
 		r.Outcome = coupon.Moved
 		return nil
+	}
+	s.keyCheck = check
+	if s.missesArchivedKeys(h) {
+		r.Outcome = coupon.LookAgain
+		return nil
+	}
+	if f := s.carriedReceipt(h); f != nil && h.Kind != KindClaim { // a claim may need renewal
+		return s.settle(f, h, r)
 	}
 	before := s.journal.rows.len()
 	if err := s.decide(h, body, r); err != nil {

@@ -9,7 +9,7 @@ import (
 
 // Archiving. Archive{seq} lets the records up to seq go, and every way to them: from there
 // on they are in the history, a store on this node's disk that a reader asks and Apply
-// never does. An archived record is older than every key's memory (P3). A node whose
+// never does. Its key has expired, or is found by a key check (key_check.go). A node whose
 // history has not come so far keeps the records' memory until it has (S11): the state is
 // that of the others, and nothing is lost.
 //
@@ -26,6 +26,8 @@ type Archive struct {
 	// Witness is a later record that is old enough, where Seq was stamped by a time that
 	// was turned back: what is before an old record is old. 0 for none.
 	Witness uint64
+	// Early archives records of any age. It needs format 4.
+	Early bool
 }
 
 // ArchiveRecordsMax bounds the records of one Archive: about a millisecond of Apply.
@@ -45,9 +47,13 @@ type History interface {
 
 func (r *Archive) fields(c *coder) *coder {
 	c.u64(&r.Seq)
-	if c.more(r.Witness != 0) {
+	if c.more(r.Witness != 0 || r.Early) {
 		c.u64(&r.Witness)
-		c.check(r.Witness > r.Seq, "witness")
+		if c.more(r.Early) {
+			c.bool(&r.Early)
+			c.check(r.Early && r.Witness == 0, "early archive")
+		}
+		c.check(r.Early || r.Witness > r.Seq, "witness")
 	}
 	return c
 }
@@ -75,11 +81,14 @@ func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 		return nil
 	case q.Seq <= j.archived:
 		return nil
-	case q.Seq > j.archived+ArchiveRecordsMax, !j.isOld(max(q.Seq, q.Witness), s.now):
+	case q.Seq > min(j.archived+ArchiveRecordsMax, j.rows.len()), !q.Early && !j.isOld(max(q.Seq, q.Witness), s.now):
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
 	// ---- nothing refuses below this line ----
+	if q.Early {
+		s.advanceEarlyArchive(q.Seq)
+	}
 	chain := j.archivedChain
 	for seq := j.archived + 1; seq <= q.Seq; seq++ {
 		f := j.at(seq)

@@ -38,6 +38,9 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
 	old := s.receipt(s.now, KindClaim, h.Slot, claimAnchor, h.Key)
+	if old == nil {
+		old = s.carriedReceipt(h)
+	}
 	if old != nil {
 		err := s.settle(old, h, r)
 		if err != nil || r.Outcome != coupon.OK || s.now < old.stamp()+claimFreshMillis {

@@ -41,6 +41,9 @@ func (s *Shard) applyMessage(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.Moved
 		return nil
 	}
+	if f := s.carriedReceipt(inner); f != nil {
+		return s.settle(f, inner, r)
+	}
 	before := s.journal.rows.len()
 	if err := s.decide(inner, body, r); err != nil {
 		return err

@@ -165,7 +165,10 @@ func (s *Shard) hasRoom(o *redemption, body int) bool {
 			body += 2 * (extra.lots().size() + extra.pendings().size())
 		}
 	}
-	if s.full(body+recordRoom) || o.creates && s.crowded(o.NewCustomer) {
+	if s.fullForPermanent(body+recordRoom) && s.addsPermanentState(o) {
+		return false
+	}
+	if s.fullForRecords(body+recordRoom) || o.creates && s.crowded(o.NewCustomer) {
 		return false
 	}
 	if o.ReserveUntil == 0 {
@@ -179,6 +182,29 @@ func (s *Shard) hasRoom(o *redemption, body int) bool {
 		units -= o.own.units()
 	}
 	return units <= reservedUnitsMax
+}
+
+// addsPermanentState reports whether a redemption needs a new customer, counter or extra block.
+func (s *Shard) addsPermanentState(o *redemption) bool {
+	for i := range o.Parts {
+		p, c := &o.Parts[i], &o.codes[i]
+		if c.view.Limit != 1 && !c.row.has(flagExtra) {
+			return true
+		}
+		if o.customer != (coupon.ID{}) && c.view.counts() {
+			if row, _ := s.findUse(p.Slot, p.Ordinal, o.customer); row == nil {
+				return true
+			}
+		}
+		for k := range p.Takes {
+			if t := &p.Takes[k]; !t.Meter.IsZero() {
+				if row, _ := s.meter(t.meterOf(p.Campaign, o.customer)); row == nil {
+					return true
+				}
+			}
+		}
+	}
+	return o.creates
 }
 
 // provisionalID stands for a customer who comes into being with this redemption: not

@@ -95,7 +95,7 @@ func (s *Shard) beginNote(h *Header, project uint32, size int, r *Reply) (*Recor
 	switch {
 	case !s.admit(h, s.projectFence(project), r):
 		return nil, nil
-	case s.full(size + recordRoom):
+	case s.fullForRecords(size + recordRoom):
 		r.Outcome = coupon.CapacityExceeded
 		return nil, nil
 	}

@@ -60,7 +60,7 @@ func (s *Shard) applyTakeOver(h *Header, body []byte, r *Reply) error {
 	case made == nil:
 		r.Outcome = coupon.NotFound
 		return nil
-	case s.full(reservationBytes):
+	case s.fullForRecords(reservationBytes):
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}

@@ -85,6 +85,8 @@ const (
 	// back its part. That rests on what the order was up to the record Seen: if there may be more by now,
 	// or something was given back since, the answer is LookAgain. The parent is one of the redemptions.
 	FlagWhole uint16 = 1 << 4
+	// FlagKeyCheck marks a command that ends in a key check; see WithKeyCheck.
+	FlagKeyCheck uint16 = 1 << 5
 	// FlagOrderGuard makes a change, update, return or rollback of an order conditional: it is not
 	// applied if a conflicting operation on the order follows the record Seen.
 	FlagOrderGuard uint16 = 1 << 7

@@ -9,7 +9,7 @@ import (
 // group, and no request of a caller may do that (R6). Errors wrap ErrFormat.
 func Verify(cmd []byte) error {
 	var h Header
-	body, err := DecodeHeader(cmd, &h)
+	body, _, err := decodeCommand(cmd, &h)
 	if err != nil {
 		return err
 	}

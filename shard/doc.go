@@ -99,6 +99,8 @@
 //	table_meter_shared.go     an order that several codes count once
 //	table_publication.go      which codes of a campaign a customer has
 //	table_reservations.go     what sessions have reserved
+//	key_check.go              idempotency keys whose records were archived early
+//	archive_early.go          the position of early archiving, and memory pressure
 //	table_receipts.go         how long a key is remembered, and what it was answered
 //	table_untouched.go        when the text of a deleted code is free again
 //	table_customer.go         customers; table_customer_names.go the names that lead to them

@@ -31,6 +31,9 @@ func (j *Joining) joinRest() error {
 			_, row := s.merges.add(s.common, mergeRowBytes)
 			copy(row, l.State.merges.at(l.State.common, i, mergeRowBytes))
 		}
+		if seq, until := l.State.EarlyArchive(); seq != 0 {
+			s.early.set(j.archived, max(until, s.early.until.Load()))
+		}
 		j.takeCampaigns(l)
 		j.takeJobs(l)
 	}

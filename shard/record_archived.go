@@ -54,6 +54,8 @@ type Traces struct {
 	// Receipt places the record under its key, as ReceiptTrace does; Back a rollback
 	// under its redemption, as ReversalTrace does. Zero: not at all.
 	Receipt, Back uint64
+	// Named is the second receipt trace of an order of several codes, or zero.
+	Named uint64
 }
 
 // IsRecord reports whether bytes are as long as they say, so that TracesOf can read
@@ -67,8 +69,11 @@ func IsRecord(b []byte) bool {
 func TracesOf(encoded []byte) Traces {
 	f := front(encoded)
 	t := Traces{Seq: f.seq(), Stamp: f.stamp(), ID: f.id()}
-	if key := f.key(); !key.IsZero() && f.flags()&RecordMinted == 0 {
+	if key := f.key(); !key.IsZero() {
 		t.Receipt = ReceiptTrace(f.kind(), t.ID.Slot, f.anchor(), key)
+		if name := f.named(); name != 0 {
+			t.Named = ReceiptTrace(KindOrder, t.ID.Slot, name, key)
+		}
 	}
 	if f.kind() == KindRollback || f.kind() == KindReturn {
 		t.Back = ReversalTrace(f.kind(), unpackID(f.anchor()))

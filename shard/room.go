@@ -17,11 +17,34 @@ func BudgetNeeds(budget int64) uint32 {
 }
 
 // Follow tells the active version of the log, before the entries that it holds for are applied.
-func (s *Shard) Follow(version uint32) { s.sharesRoom = version >= RoomVersion }
+func (s *Shard) Follow(version uint32) {
+	s.sharesRoom = version >= RoomVersion
+	s.reservesJournal.Store(version >= journalShareVersion)
+}
+
+// From journalShareVersion on, permanent state must leave one part in journalShare of the budget
+// free, so that records can still pass through memory on their way to the history.
+const journalShareVersion, journalShare = 4, 16
 
 // full reports that there is no room for n more bytes of what makes the shard
 // grow: codes, customers, uses.
-func (s *Shard) full(n int) bool {
+func (s *Shard) full(n int) bool { return s.fullForRecords(n) || s.fullForPermanent(n) }
+
+func (s *Shard) fullForPermanent(n int) bool {
+	is := s.exceedsPermanent(s.logical - s.recordBytes + int64(n))
+	if is {
+		s.lacked.Store(max(int64(n), s.lacked.Load()))
+	}
+	return is
+}
+
+func (s *Shard) exceedsPermanent(bytes int64) bool {
+	budget := s.budget.Load()
+	return bytes > budget-budget/journalShare && s.reservesJournal.Load()
+}
+
+// fullForRecords is full for memory that archiving or expiry frees again.
+func (s *Shard) fullForRecords(n int) bool {
 	held := s.logical
 	if s.sharesRoom {
 		held -= aside(s.deletions, s.budget.Load())

@@ -59,6 +59,11 @@ type Shard struct {
 	budget                                                             atomic.Int64  // bytes; changed by Apply
 	generation                                                         atomic.Uint32 // of the ids that are given out; 16 bits; changed by Apply
 
+	// See archive_early.go.
+	early                                   earlyArchive
+	permanentSeen, recordsSeen, unfreedSeen atomic.Int64
+	reservesJournal                         atomic.Bool
+
 	// The fields below are changed by Apply under meta's write lock, and read by
 	// Apply without it. Rows of the four tables never change once Apply is through
 	// with their entry, so a snapshot reads those before the moment of the snapshot without it too.
@@ -79,6 +84,7 @@ type Shard struct {
 	now                      int64
 	sharesRoom               bool      // see room.go
 	logical                  int64     // bytes of live records, counted alike on every replica
+	recordBytes              int64     // of these, journal records
 	deletions                int64     // of these, the records of deleted codes
 	extraBytes, profileBytes int64     // of extra blocks, of customers' profiles
 	sweepAt                  [2]uint64 // next journal sequence to consider: day-old, minted
@@ -87,8 +93,9 @@ type Shard struct {
 	namesOf                  index // customer -> places of further names
 	snapshot                 *Snapshot
 	record                   Record
-	header, inner            Header // inner is that of a command in a message
-	spot                     Spot   // where the command was given that is being decided
+	header, inner            Header   // inner is that of a command in a message
+	spot                     Spot     // where the command was given that is being decided
+	keyCheck                 keyCheck // of the current command
 	redeemBody               Redeem
 	customerBody             Customer
 	importBody               Import
@@ -155,6 +162,8 @@ func (s *Shard) reset() {
 	s.generation.Store(0)
 	s.now, s.logical, s.sweepAt = 0, 0, [2]uint64{1, 1}
 	s.extraBytes, s.profileBytes, s.freed = 0, 0, nil
+	s.recordBytes, s.deletions = 0, 0
+	s.early.set(0, 0)
 	s.time.Store(0)
 	s.nextEnd.Store(AlwaysUntil)
 	clear(s.newest[:])
@@ -235,6 +244,7 @@ func (s *Shard) publish() {
 	s.used.Store(used)
 	s.mapped.Store(mapped)
 	s.logicalSeen.Store(s.logical)
+	s.publishPressure()
 	s.deletionsSeen.Store(s.deletions)
 	s.extrasSeen.Store(s.extraBytes)
 	s.profilesSeen.Store(s.profileBytes)
@@ -249,6 +259,7 @@ func (s *Shard) grow(n int) { s.logical += int64(n) }
 // weigh counts a record that comes into memory, or with -1 one that leaves it.
 func (s *Shard) weigh(f front, times int) {
 	n := times * (len(f) + eventBytes)
+	s.recordBytes += int64(n)
 	if s.grow(n); f.kind() == KindDelete {
 		s.deletions += int64(n)
 	}

@@ -16,7 +16,7 @@ const (
 // existing kind must call Core.VersionFor first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
-	case kind > lastKindOfFormat3:
+	case kind > lastKindOfFormat3 || flagsOf(cmd)&FlagKeyCheck != 0:
 		return 4
 	case kind > lastKindOfFormat2 || cmd[1] == versionWithSpot:
 		return 3

@@ -43,6 +43,8 @@ type Snapshot struct {
 	chain         uint64
 	archived      uint64
 	archivedChain uint64
+	earlySeq      uint64
+	earlyUntil    int64
 	issues        rows // these four as they were: their rows never change
 	order         rows
 	forgotten     rows
@@ -85,6 +87,7 @@ func (s *Shard) Snapshot() (*Snapshot, error) {
 		campaigns:    append([]*campaignState(nil), s.campaigns...),
 		campaignUndo: map[uint32]campaignState{},
 	}
+	f.earlySeq, f.earlyUntil = s.EarlyArchive()
 	for _, id := range s.jobOrder {
 		f.jobs = append(f.jobs, jobAt{id, *s.jobs[id]})
 	}

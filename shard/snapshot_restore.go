@@ -88,13 +88,16 @@ func (s *Shard) Restore(in io.Reader) error {
 	if magic := string(r.raw(len(snapshotMagic))); magic != snapshotMagic {
 		r.fail("magic")
 	}
-	if r.version = r.u16(); r.version == 0 || r.version > snapshotVersion {
+	if r.version = r.u16(); r.version == 0 || r.version > snapshotVersionEarly {
 		r.fail("version")
 	}
 	if r.err != nil {
 		return r.err
 	}
 	s.readMeta(r)
+	if r.version >= snapshotVersionEarly {
+		s.readEarlyArchive(r)
+	}
 	s.readShared(r, &s.issues, issueRowBytes)
 	s.readShared(r, &s.order, orderRowBytes)
 	s.readShared(r, &s.forgotten, forgottenRowBytes)

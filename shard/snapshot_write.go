@@ -22,6 +22,9 @@ import (
 const (
 	snapshotMagic   = "SHRD"
 	snapshotVersion = 3
+	// snapshotVersionEarly adds earlyArchive. It is written only after early archiving, so that older
+	// nodes can load snapshots until the upgrade is finalized.
+	snapshotVersionEarly = 4
 	// sliceRows is how many rows are copied under a stripe at a time: some tens
 	// of microseconds, well under the 5 ms that a snapshot may hold Apply up.
 	sliceRows = 512
@@ -75,8 +78,15 @@ func (f *Snapshot) WriteTo(out io.Writer) (int64, error) {
 
 func (f *Snapshot) write(w *snapshotWriter) {
 	w.raw([]byte(snapshotMagic))
-	w.u16(snapshotVersion)
-	f.writeMeta(w)
+	if f.earlySeq == 0 {
+		w.u16(snapshotVersion)
+		f.writeMeta(w)
+	} else {
+		w.u16(snapshotVersionEarly)
+		f.writeMeta(w)
+		w.u64(f.earlySeq)
+		w.i64(f.earlyUntil)
+	}
 	f.writeShared(w, &f.issues, issueRowBytes)
 	f.writeShared(w, &f.order, orderRowBytes)
 	f.writeShared(w, &f.forgotten, forgottenRowBytes)

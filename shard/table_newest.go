@@ -28,19 +28,30 @@ func newestPlace(id coupon.ID) uint64 { return seqHash(packID(id)) % newestPlace
 // noteNewest notes a record that may change what its customer has ordered.
 func (s *Shard) noteNewest(rec *Record) {
 	s.cancelled.note(rec)
+	s.indexRecent(rec)
+}
+
+func (s *Shard) raiseNewest(place, seq uint64) {
+	if seq > s.newest[place].Load() {
+		s.newest[place].Store(seq)
+	}
+}
+
+// indexRecent updates the tables that are not part of snapshots. Records may come in any order.
+func (s *Shard) indexRecent(rec *Record) {
 	s.notePaid(rec)
 	if rec.Kind == KindSale {
-		s.newest[orderPlace(rec.Project, rec.OrderName())].Store(rec.Seq)
+		s.raiseNewest(orderPlace(rec.Project, rec.OrderName()), rec.Seq)
 		if before := rec.Before().Customer; before != (coupon.ID{}) {
-			s.newest[newestPlace(before)].Store(rec.Seq)
+			s.raiseNewest(newestPlace(before), rec.Seq)
 		}
 	}
 	if rec.Customer != (coupon.ID{}) && rec.changesPast() {
-		s.newest[newestPlace(rec.Customer)].Store(rec.Seq)
+		s.raiseNewest(newestPlace(rec.Customer), rec.Seq)
 	}
 	if rec.Kind == KindBalance || rec.Kind == KindPending {
 		if HasField(rec.Details, TagEarned) {
-			s.newest[earnedPlace(rec.ID.Slot, rec.Ordinal)].Store(rec.Seq)
+			s.raiseNewest(earnedPlace(rec.ID.Slot, rec.Ordinal), rec.Seq)
 		}
 	}
 }

@@ -15,7 +15,7 @@ func (s *Shard) untouched(slot uint16, ordinal uint32, row codeRow, v *CodeView)
 	if row.has(flagDead) {
 		changes--
 	}
-	recent := s.time.Load() < v.Created+coupon.KeyMemoryMillis // then every record since is in memory
+	recent := s.time.Load() < v.Created+coupon.KeyMemoryMillis // then every record since is in memory, or was archived early
 	switch {
 	case v.Holder != (coupon.ID{}) && changes > 0: // else the code was made for its holder, who did nothing
 		return coupon.NotTheHolder
@@ -35,6 +35,8 @@ func (s *Shard) untouched(slot uint16, ordinal uint32, row codeRow, v *CodeView)
 			break
 		}
 		switch f := s.journal.read(seq); {
+		case f != nil && (f.kind() == KindEnable || f.kind() == KindUpdate) && f.anchor() == uint64(ordinal):
+			changes--
 		case f == nil || f.kind() != KindRedeem && f.kind() != KindBalance || f.anchor() != uint64(ordinal):
 		case f.kind() == KindRedeem:
 			return coupon.QuantityExceeded
@@ -42,7 +44,14 @@ func (s *Shard) untouched(slot uint16, ordinal uint32, row codeRow, v *CodeView)
 			return coupon.InvalidAmount
 		}
 	}
-	return coupon.OK
+	// A change that memory does not account for may be a use that was archived early.
+	switch {
+	case changes == 0 || !s.HasArchivedKeys() || v.IssueSeq >= s.early.seq.Load():
+		return coupon.OK
+	case v.IsGift && v.Used == 0:
+		return coupon.InvalidAmount
+	}
+	return coupon.QuantityExceeded
 }
 
 // IsTextFree reports whether a new code may have the text that q names. l is memory to write into.

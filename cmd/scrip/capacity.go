@@ -37,17 +37,18 @@ func (c *capacityCmd) Run(a *app) error {
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
 		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines})
 	need.Budget = max(need.Budget, budgetLeast)
+	need.MinBudget = max(need.MinBudget, budgetLeast)
 	defer c.proposeTrial(a)
 	return a.show(need, func(t *table) {
 		t.field("Codes", rounded(uint64(need.Codes)))
 		t.field("Customers", rounded(uint64(need.Customers)))
-		t.field("Redemptions in memory", rounded(uint64(need.Records)))
 		t.field("Limits and reservations", rounded(uint64(need.Limits)))
-		t.field("Set --memory-budget", rounded(uint64(need.Budget)))
+		t.field("Set --memory-budget", rounded(uint64(need.MinBudget)))
+		t.field(fmt.Sprintf("Budget to keep %v hours in memory", c.Hours), rounded(uint64(need.Budget)))
 		if need.Shards > 1 {
 			t.field("Servers to partition the codes across", need.Shards)
 		}
-		t.field("Process memory", rounded(uint64(need.Resident)))
+		t.field("Process memory", rounded(uint64(need.MinResident)))
 		t.field("History per day", rounded(uint64(need.HistoryDay)))
 		t.field(c.diskLabel(), rounded(uint64(need.Disk)))
 	})
@@ -61,7 +62,7 @@ func (c *capacityCmd) diskLabel() string {
 	return fmt.Sprintf("Disk for %v days", c.Days)
 }
 
-// ofSale reads the sale as a load: its redemptions are in memory for a day, and once on disk.
+// ofSale reads the sale as a load: its redemptions fall within one day.
 func (c *capacityCmd) ofSale() {
 	const day = 24 * 3600
 	rate := float64(min(c.People, c.Codes+c.Cards)) / day

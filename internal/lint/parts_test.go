@@ -17,7 +17,7 @@ var parts = []string{"engine/internal/core", "engine/internal/node", "engine/int
 // has done now what else is done in the background.
 var forTests = map[string]string{
 	"engine/internal/core": "ErrUnspeakable",
-	"engine/internal/node": "Admit ArchiveDue ArchiveOld BackupRound Begin BringToEnd Change CheckBackup CheckDue CompareOnce Comparison " +
+	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin BringToEnd Change CheckBackup CheckDue CompareOnce Comparison " +
 		"EncodeErasures EndKeeper EndedKeySlot EraseTraces ErasureTag ForgetAll IsGone IsMember Listed MayVote MemberIn Named " +
 		"Note NoteKept OpenPlace OwesAnything OwesErasure PayErasures ReadErasures TellBackup WriteHistory",
 	"engine/internal/offers": "Answer Begin Command ComposeSale CustomerName Decide FindCustomer FindGiveBacks GoodsReturn Hashed HoldersDone IsStored " +

@@ -61,14 +61,18 @@ func (e *Base) openShards() error {
 			History:     g.History,
 			Shards:      e.cfg.MemoryShards,
 		})
+		notify := func() {
+			e.notifyViews(i)
+			e.Node.WatchPressure(g)
+		}
 		log, err := raftstore.OpenGroup(e.Core.Host,
 			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: offers.CommandBytesMax, MaxQueueAge: e.cfg.QueueAge, Join: e.Core.Host.Joined()},
-			raftstore.Machine[shard.Reply](&node.ShardMachine{S: g.State, G: g, Notify: func() { e.notifyViews(i) },
+			raftstore.Machine[shard.Reply](&node.ShardMachine{S: g.State, G: g, Notify: notify,
 				Copy: func(ctx context.Context, node string) error { return e.Node.FetchHistory(ctx, g, node) }}))
 		if err != nil {
 			return fmt.Errorf("open shard %d: %w", i, err)
 		}
-		g.Log = log
+		g.SetLog(log)
 	}
 	for _, g := range e.Core.Shards {
 		if err := e.Node.AwaitGroup(g.Log.Status(), g.Log); err != nil {
@@ -77,6 +81,9 @@ func (e *Base) openShards() error {
 		g.BeginReading()
 		if err := offers.CheckHistory(g); err != nil {
 			return err
+		}
+		if err := g.ReindexRecent(); err != nil {
+			return fmt.Errorf("read the recent history of shard %d: %w", g.Index, err)
 		}
 	}
 	if err := e.Core.Host.Settled(); err != nil {

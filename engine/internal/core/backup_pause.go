@@ -108,7 +108,7 @@ func (g *gate) Open() {
 var ErrUnspeakable = fmt.Errorf("%w: command exceeds its limits", raftstore.ErrNotProposed)
 
 func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Reply, error) {
-	if err := e.enter(ctx, cmd); err != nil {
+	if err := e.enter(ctx, g, cmd); err != nil {
 		return shard.Reply{}, err
 	}
 	defer e.Gate.Leave()
@@ -121,7 +121,7 @@ func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Re
 // Submit is Propose for who does not wait. Without an error to is told, and has to
 // leave the gate.
 func (e *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftstore.Waiter[shard.Reply]) error {
-	if err := e.enter(ctx, cmd); err != nil {
+	if err := e.enter(ctx, g, cmd); err != nil {
 		return err
 	}
 	ctx, span := tracing.Start(ctx, tracing.Commit)
@@ -137,8 +137,11 @@ func (e *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftsto
 }
 
 // enter passes the gate with a command that the log can carry.
-func (e *Core) enter(ctx context.Context, cmd []byte) error {
+func (e *Core) enter(ctx context.Context, g *ShardGroup, cmd []byte) error {
 	if err := e.speakable(ctx, cmd); err != nil {
+		return err
+	}
+	if err := e.awaitArchiver(ctx, g, cmd); err != nil {
 		return err
 	}
 	return e.Gate.Enter(ctx)
@@ -163,6 +166,9 @@ func (e *Core) ProposeAll(ctx context.Context, g *ShardGroup, cmds [][]byte, rep
 		if err := e.speakable(ctx, cmd); err != nil {
 			return raftstore.Commit{}, err
 		}
+	}
+	if err := e.awaitArchiver(ctx, g, cmds...); err != nil {
+		return raftstore.Commit{}, err
 	}
 	if err := e.Gate.Enter(ctx); err != nil {
 		return raftstore.Commit{}, err

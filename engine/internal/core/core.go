@@ -43,6 +43,9 @@ type Core struct {
 	Leaving   atomic.Bool // since the stop began: the node is not ready
 	Draining  atomic.Bool // and takes nothing new
 
+	// ArchiveAboveBytes overrides the threshold of early archiving in tests; see UnderPressure.
+	ArchiveAboveBytes int64
+
 	// Allows is what a change of the catalog needs beside the role.
 	Allows func(c *Call, b catalog.Body) error
 	// Releases refuses one that needs a second person.

@@ -29,6 +29,9 @@
 //
 //	change.go         changes of the catalog, and how long a command may wait
 //	backup_pause.go   changes of the shards; they wait while a backup makes its snapshots
+//	shard_log.go      adds a key check (archived_receipts.go) to every command
+//	memory_pressure.go  when to archive early, and backpressure
+//	journal_scan.go   reads the journal across memory and archive
 //	key.go            idempotency keys: which requests are the same
 //	former_logs.go    where each of several logs puts keys and names, and how they are found after a restore has joined them
 //	message.go        by what a message of a queue is known, so that it changes something once

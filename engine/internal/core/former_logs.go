@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/shard"
 )
 
 // Each of several logs puts keys and names on slots of its own. When a restore has made one log of them, these lie where they
@@ -34,6 +35,17 @@ func (e *Core) FormerSlot(of uint64, has func(slot uint16) bool, otherwise uint1
 		return slots[i]
 	}
 	return otherwise
+}
+
+// ReceiptSlot returns the former slot that holds the receipt of k, or else k.Slot.
+func (e *Core) ReceiptSlot(g *ShardGroup, of uint64, k shard.KeyRef) (uint16, error) {
+	former := k
+	for _, former.Slot = range e.FormerSlots(of) {
+		if found, err := g.Receipt(former, new(shard.Record)); found || err != nil {
+			return former.Slot, err
+		}
+	}
+	return k.Slot, nil
 }
 
 // HadSeveralLogs reports a directory that has several logs, or had.

@@ -184,7 +184,10 @@ func (e *Core) OrderKey(project uint32, source string) coupon.Hash {
 func (e *Core) TracesOf(b []byte) (t shard.Traces, traces [2]uint64, err error) {
 	t = shard.TracesOf(b)
 	traces = [2]uint64{t.Receipt, t.Back}
-	if t.Back != 0 {
+	if t.Named != 0 {
+		traces[1] = t.Named
+	}
+	if traces[1] != 0 {
 		return t, traces, nil
 	}
 	var rec shard.Record

@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -16,11 +15,13 @@ import (
 type ShardGroup struct {
 	Index int
 	State *shard.Shard
-	Log   *raftstore.Group[shard.Reply]
+	Log   *ShardLog
 	Bloom *bloomFilter
 	// History has what the shard has archived.
 	History *history.Store
 	letGo   sync.Once
+
+	throttled atomic.Int32 // writes waiting for the archiver
 
 	Writing      sync.Mutex          // held by who writes the history
 	HistoryAsked atomic.Uint64       // how far the leader wants it to be written

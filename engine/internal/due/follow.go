@@ -105,12 +105,9 @@ func (p *project) read(at *place, kinds []shard.Kind, take func(rec *shard.Recor
 	for _, g := range p.core.Shards {
 		after, last := &at.After[g.Index], g.State.LastSeq()
 		for left := readMax; left > 0 && *after < last; left-- {
-			found, upTo := []uint64{*after + 1}, *after+1
-			if archived, _ := g.State.Archived(); *after >= archived {
-				found, upTo = g.State.RecordsOf(nil, *after, kinds...)
-				if archived, _ = g.State.Archived(); *after < archived {
-					continue // they have left the memory just now
-				}
+			found, upTo, err := g.RecordsOf(*after, kinds...)
+			if err != nil {
+				return err
 			}
 			for _, seq := range found {
 				if err := p.show(g, seq, kinds, take); errors.Is(err, errLater) {

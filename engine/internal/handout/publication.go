@@ -96,18 +96,25 @@ func (n *Publishing) identify() (err error) {
 	return nil
 }
 
-// slot is where the key's receipt lies: it follows from the key and the shard.
-func (n *Publishing) slot() uint16 {
-	return n.E.core.FormerSlot(n.id.Key.Lo, func(slot uint16) bool {
-		return n.Group.State.CustomerReceipt(slot, shard.KindPublish, n.id.Key, new(shard.Record))
-	}, n.E.core.SlotIn(n.Group, n.id.Key.Lo))
+// keyRef locates the receipt of the key. Its slot follows from the key and the shard.
+func (n *Publishing) keyRef() (k shard.KeyRef, err error) {
+	k = shard.KeyRef{Kind: shard.KindPublish, Slot: n.E.core.SlotIn(n.Group, n.id.Key.Lo), Key: n.id.Key}
+	k.Slot, err = n.E.core.ReceiptSlot(n.Group, n.id.Key.Lo, k)
+	return k, offers.OrNil(n.C, err)
 }
 
 // before returns the publication that the caller's key has made, or nothing.
 func (n *Publishing) before() (*wire.Publication, error) {
-	var rec shard.Record
-	if n.C.Key == "" || !n.Group.State.CustomerReceipt(n.slot(), shard.KindPublish, n.id.Key, &rec) {
+	if n.C.Key == "" {
 		return nil, nil
+	}
+	k, err := n.keyRef()
+	if err != nil {
+		return nil, err
+	}
+	var rec shard.Record
+	if found, err := n.Group.Receipt(k, &rec); !found {
+		return nil, offers.OrNil(n.C, err)
 	}
 	if err := offers.SameRequest(n.C, &rec, n.id.Fingerprint); err != nil {
 		return nil, err
@@ -265,11 +272,15 @@ func (n *Publishing) propose(ctx context.Context) (shard.Reply, error) {
 			return shard.Reply{Outcome: coupon.Stale}, err
 		}
 	}
+	k, err := n.keyRef()
+	if err != nil {
+		return shard.Reply{}, err
+	}
 	body := n.body
 	if offers.HasText(n.Req.Metadata) {
 		body.Details = n.E.offers.EncryptTexts(shard.KindPublish, n.P.Ordinal, body.Customer, body.Details, coupon.TailBytesMax)
 	}
-	return n.E.offers.ProposeOnce(ctx, n.C, n.Group, shard.AppendPublish(n.E.core.Command(n.C, shard.KindPublish, n.slot(), n.id, v.Index()), &body))
+	return n.E.offers.ProposeOnce(ctx, n.C, n.Group, shard.AppendPublish(n.E.core.Command(n.C, shard.KindPublish, k.Slot, n.id, v.Index()), &body))
 }
 
 // settle reads the shard's answer. Not done means: offer other codes.
@@ -316,7 +327,7 @@ func (n *Publishing) settle(ctx context.Context, r *shard.Reply) (done bool, err
 	case coupon.NotTheHolder:
 		return false, core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "The voucher belongs to another customer")
 	}
-	return false, core.Refused(n.C, r.Outcome, "")
+	return false, n.E.core.Rejected(n.C, r.Outcome)
 }
 
 func (n *Publishing) empty() error {

@@ -160,10 +160,9 @@ func (run *earningsRun) follow(v catalog.View) {
 
 // settleSome settles the next records of a journal.
 func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.ShardGroup) error {
-	after := run.after[g.Index]
-	found, upTo := []uint64{after + 1}, after+1
-	if archived, _ := g.State.Archived(); after >= archived {
-		found, upTo = g.State.RecordsOf(nil, after, followedKinds()...)
+	found, upTo, err := g.RecordsOf(run.after[g.Index], followedKinds()...)
+	if err != nil {
+		return err
 	}
 	if len(found) > 0 {
 		if err := e.offers.AwaitViews(ctx); err != nil {

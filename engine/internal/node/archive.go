@@ -22,7 +22,7 @@ const (
 	// below a byte a record.
 	archiveRecordsMin = 1 << 16
 	// archivePart is the part of the records in memory that must be old besides. A day is
-	// always in memory, so this is how many segments a day can have at any rate.
+	// in memory unless that is short, so this is how many segments a day usually has at most.
 	archivePart = 64
 	// archivePressedPart is the same when memory is short: fewer records are enough then,
 	// but as many of those in memory that the next segment is hours away.
@@ -37,12 +37,19 @@ func (e *Node) RunArchiver(ctx context.Context) {
 	t := time.NewTicker(archiveLookEvery)
 	defer t.Stop()
 	for {
+		kick := e.archiveKick
+		var retry <-chan time.Time
+		if e.relievePressure(ctx) {
+			kick, retry = nil, time.After(pressureRetry)
+		}
 		select {
 		case <-ctx.Done():
 			return
+		case <-kick:
+		case <-retry:
 		case <-t.C:
+			e.ArchiveDue(ctx)
 		}
-		e.ArchiveDue(ctx)
 	}
 }
 
@@ -136,15 +143,22 @@ func (e *Node) archiveSteps(ctx context.Context, g *core.ShardGroup, upTo uint64
 		if q.Seq < upTo && !g.State.IsOld(q.Seq, e.Clock.UnixMilli()) {
 			q.Witness = upTo
 		}
-		cmd := shard.AppendArchive(e.Command(&core.Call{}, shard.KindArchive, core.FirstSlot(g.Index, len(e.Shards)), core.Identity{}, 0), &q)
-		reply, err := e.Propose(ctx, g, cmd)
-		switch {
-		case err != nil:
+		if err := e.proposeArchive(ctx, g, &q); err != nil {
 			return err
-		case reply.Outcome == coupon.Reevaluate:
-			return errNotYet
-		case reply.Outcome != coupon.OK:
-			return &core.Refusal{Outcome: reply.Outcome}
 		}
 	}
+}
+
+func (e *Node) proposeArchive(ctx context.Context, g *core.ShardGroup, q *shard.Archive) error {
+	cmd := shard.AppendArchive(e.Command(&core.Call{}, shard.KindArchive, core.FirstSlot(g.Index, len(e.Shards)), core.Identity{}, 0), q)
+	reply, err := e.Propose(ctx, g, cmd)
+	switch {
+	case err != nil:
+		return err
+	case reply.Outcome == coupon.Reevaluate:
+		return errNotYet
+	case reply.Outcome != coupon.OK:
+		return &core.Refusal{Outcome: reply.Outcome}
+	}
+	return nil
 }

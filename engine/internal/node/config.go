@@ -35,6 +35,8 @@ type Config struct {
 	Logs int
 	// MemoryShards is shard.Config's Shards; tests, which open many directories at once, have one.
 	MemoryShards int
+	// ArchiveAboveBytes is for tests; see core.Core.
+	ArchiveAboveBytes int64
 	// Membership is a test's, or made of Cluster.
 	Membership Membership
 }

@@ -23,6 +23,7 @@
 //	types.go            what operators see of the cluster
 //	ready.go            when it may take requests, and what a start waits for
 //	state_machines.go   connects catalog and shards with the log; what a node does with a snapshot that comes
+//	archive_early.go    archiving under memory pressure; archive_threshold.go and archive_threshold_faults.go force it in fault tests
 //	metrics_own.go      its own metrics
 //
 // Disk and memory:

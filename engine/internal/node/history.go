@@ -64,12 +64,13 @@ func WaysTo(e *core.Core, h *history.Store) func(record []byte, out *history.Ent
 // with all that is old: so there are fewer segments.
 func (e *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 	for {
-		archived, _ := g.State.Archived()
+		archived := g.Evicted()
 		if g.History.Durable() >= archived {
 			return nil
 		}
 		old, _ := g.State.Archivable(e.Clock.UnixMilli())
-		if err := e.WriteHistory(ctx, g, max(archived, old)); err != nil {
+		asked := min(g.HistoryAsked.Load(), g.State.LastSeq())
+		if err := e.WriteHistory(ctx, g, max(archived, old, asked)); err != nil {
 			return fmt.Errorf("write archived records: %w", err)
 		}
 	}
@@ -77,10 +78,8 @@ func (e *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 
 // Past is the history with everything that was archived.
 func Past(g *core.ShardGroup) (*history.Store, error) {
-	if archived, _ := g.State.Archived(); g.History.Durable() < archived {
-		if err := g.CatchUp(); err != nil {
-			return nil, fmt.Errorf("%w: %w", ErrHistory, err)
-		}
+	if err := g.CompleteHistory(); err != nil {
+		return nil, err
 	}
 	return g.History, nil
 }
@@ -200,10 +199,7 @@ func (e *Node) answerWriteHistory(_ context.Context, _ string, question []byte) 
 	end := g.History.Durable()
 	if end < upTo {
 		g.HistoryAsked.Store(upTo)
-		select {
-		case e.historyKick <- struct{}{}:
-		default: // it writes already, and will look again
-		}
+		wake(e.historyKick)
 	}
 	return binary.LittleEndian.AppendUint64(nil, end), nil
 }
@@ -267,4 +263,4 @@ const HistoryDir = "history"
 func HistoryName(g *core.ShardGroup) string { return fmt.Sprintf("shard-%d", g.Index) }
 
 // ErrHistory: the history could not be read. Nothing is known of the record.
-var ErrHistory = errors.New("the history cannot be read")
+var ErrHistory = core.ErrHistory

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"sync/atomic"
 	"time"
@@ -34,6 +35,7 @@ type Node struct {
 	// SendsMail reports that there are mails whose addresses are to be erased.
 	SendsMail func() bool
 
+	archiveKick chan struct{} // wakes the archiver under memory pressure
 	eraseKick   chan struct{} // wakes the eraser
 	historyKick chan struct{} // wakes who writes the history that the leader asks for
 	logErased   atomic.Int64  // the number of forgotten customers of whom the log's files have nothing
@@ -43,8 +45,9 @@ type Node struct {
 // New returns a node that has opened nothing yet.
 func New(c *core.Core, cfg Config, reg prometheus.Registerer) *Node {
 	n := &Node{Core: c, Settings: cfg, Counters: newMetrics(reg), Opened: c.Clock.Now(),
-		eraseKick: make(chan struct{}, 1), historyKick: make(chan struct{}, 1)}
+		archiveKick: make(chan struct{}, 1), eraseKick: make(chan struct{}, 1), historyKick: make(chan struct{}, 1)}
 	n.Nodes = newNodes(n)
+	c.ArchiveAboveBytes = cmp.Or(cfg.ArchiveAboveBytes, forcedArchiveThreshold())
 	c.Condition, c.Supports, c.Alone = n, cfg.Supports, n.Settings.Membership.Network == nil
 	return n
 }

@@ -20,7 +20,7 @@ func (e *Node) Refuses() (key, why string) {
 		return key, err.Error()
 	}
 	for _, g := range e.Shards {
-		if g.State.IsFull() {
+		if g.State.IsFull() || g.State.Pressure().PermanentFull {
 			return wire.KeyCapacity, "the memory budget is full: restart the server with a larger --memory-budget"
 		}
 	}

@@ -84,8 +84,14 @@ func (e *Offers) runAudit(ctx context.Context) {
 // returns up to where that is done.
 func (e *Offers) NoteMissing(ctx context.Context, g *core.ShardGroup, after uint64) (uint64, error) {
 	late, written := e.core.Clock.UnixMilli()-auditLate.Milliseconds(), (*notes)(nil)
+	if after == 0 {
+		after = g.RecentStart()
+	}
 	for after < g.State.LastSeq() && ctx.Err() == nil {
-		found, upTo := g.State.RecordsOf(nil, after, auditedKinds...)
+		found, upTo, err := g.RecordsOf(after, auditedKinds...)
+		if err != nil {
+			return after, err
+		}
 		for _, seq := range found {
 			var rec shard.Record
 			if ok, err := Record(g, seq, &rec); !ok {

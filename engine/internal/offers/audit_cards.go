@@ -140,10 +140,15 @@ func addIssued(given map[string]int64, g *core.ShardGroup, job *catalog.Job) err
 	last := g.State.LastSeq()
 	after := uint64(sort.Search(int(last), func(i int) bool { // the records before the job are many
 		var rec shard.Record
-		return g.State.Record(uint64(i)+1, &rec) && rec.Stamp >= job.EnqueuedAt-clocksDiffer.Milliseconds()
+		found, err := storedRecord(g, uint64(i)+1, &rec)
+		// An unreadable record counts as recent, so that the scan below reports the error.
+		return err != nil || found && rec.Stamp >= job.EnqueuedAt-clocksDiffer.Milliseconds()
 	}))
 	for after < last {
-		found, upTo := g.State.RecordsOf(nil, after, shard.KindImport)
+		found, upTo, err := g.RecordsOf(after, shard.KindImport)
+		if err != nil {
+			return err
+		}
 		for _, seq := range found {
 			var rec shard.Record
 			if ok, err := Record(g, seq, &rec); !ok {

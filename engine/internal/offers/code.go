@@ -182,8 +182,7 @@ func (e *Offers) lookCurrent(ctx context.Context, r *codeRef, l *shard.Look) err
 		return err
 	}
 	r.Query.Clock = e.core.Clock.UnixMilli()
-	r.Look(l)
-	return nil
+	return r.lookWithReceipt(l)
 }
 
 // ProjectOf returns the caller's project as a view of the catalog has it.

@@ -109,7 +109,7 @@ func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 		case reply.Outcome == coupon.OK:
 			return reply.Customer, nil
 		case reply.Outcome != coupon.Reevaluate && reply.Outcome != coupon.ResourceNotFound:
-			return id, core.Refused(ch.c, reply.Outcome, "")
+			return id, ch.e.core.Rejected(ch.c, reply.Outcome)
 		}
 	}
 	return coupon.ID{}, core.Fail(ch.c, wire.KeyUnavailable, "The customer was modified concurrently; try again")
@@ -119,8 +119,8 @@ func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 // conflict of another request under its key.
 func (e *Offers) storedCustomer(c *core.Call, name CustomerName, kind shard.Kind, id core.Identity) (of coupon.ID, done bool, err error) {
 	var rec shard.Record
-	if !e.core.ShardOf(name.Slot()).State.CustomerReceipt(name.Slot(), kind, id.Key, &rec) {
-		return coupon.ID{}, false, nil
+	if found, err := e.core.ShardOf(name.Slot()).Receipt(shard.KeyRef{Kind: kind, Slot: name.Slot(), Key: id.Key}, &rec); !found {
+		return coupon.ID{}, err != nil, OrNil(c, err)
 	}
 	if rec.FPVersion == coupon.FingerprintVersion && rec.Fingerprint != id.Fingerprint {
 		return coupon.ID{}, true, core.Refused(c, coupon.KeyConflict, "")

@@ -24,7 +24,7 @@ const HistoryFiltersMax = history.DefaultFilterBytes
 
 // OpenHistory opens what a shard has archived, before its log is replayed.
 func (e *Offers) OpenHistory(g *core.ShardGroup) error {
-	h, err := history.Open(history.Config{FS: e.core.FS, Seq: SeqOfRecord,
+	h, err := history.Open(history.Config{FS: e.core.FS, Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
 		FilterBytes: HistoryFiltersMax / int64(e.core.Catalog.View().Cluster().Shards),
 		Dir:         e.core.FS.PathJoin(e.node.Settings.Dir, node.HistoryDir, node.HistoryName(g))})
 	if err != nil {
@@ -47,8 +47,8 @@ func SeqOfRecord(b []byte) uint64 {
 // CheckHistory compares the history with the journal, once it is loaded: it must hold
 // what was archived, or else memory must, and be of the same journal and no other.
 func CheckHistory(g *core.ShardGroup) error {
-	behind := g.CatchUp()
 	archived, chain := g.State.Archived()
+	behind := g.CatchUp()
 	end, want := g.History.End()
 	if behind != nil || end > g.State.LastSeq() {
 		return errors.Join(fmt.Errorf("history of shard %d: it ends at record %d; the journal was archived up to %d and ends at %d",
@@ -56,7 +56,9 @@ func CheckHistory(g *core.ShardGroup) error {
 	}
 	var b []byte
 	for seq := archived + 1; seq <= end; seq++ { // written, and not archived before a stop
-		b = g.State.AppendEncoded(b[:0], seq)
+		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
+			return CheckHistory(g) // the leader has archived it since
+		}
 		chain = shard.Chain(chain, b)
 	}
 	if end > 0 && chain != want {
@@ -149,21 +151,7 @@ func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record)
 }
 
 func storedReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
-	if g.State.NewestReversal(kind, red.ID, rec) {
-		return true, nil
-	}
-	if archived, _ := g.State.Archived(); red.Seq > archived {
-		return false, nil
-	}
-	past, err := node.Past(g)
-	if err != nil {
-		return false, err
-	}
-	b, err := past.Newest(nil, shard.ReversalTrace(kind, red.ID), red.Seq, func(b []byte) bool {
-		var back shard.Record
-		return shard.DecodeRecord(b, &back) == nil && back.Kind == kind && back.Ref == red.ID
-	})
-	return old(b, err, rec)
+	return g.NewestReversal(kind, red.ID, red.Seq, rec)
 }
 
 // ReplayChunk completes the answer to a chunk that was applied before: its record may

@@ -153,7 +153,7 @@ func (ld *loader) lookBackFor(ref *codeRef, l *shard.Look) error {
 	if !once(&ld.id) || l.HasReceipt || !v.Found || (v.Used == 0 || v.IsGift && ld.id.IsKeyed()) && !ld.req.Past {
 		return nil
 	}
-	archived, _ := ref.Group.State.Archived()
+	archived := ref.Group.Evicted()
 	if archived < v.IssueSeq || archived == 0 {
 		return nil
 	}

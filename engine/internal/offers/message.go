@@ -27,7 +27,7 @@ func (e *Offers) FindMessage(c *core.Call, m *core.Message, rec *shard.Record) (
 		if g.State.Message(slot, m.Key, rec) {
 			return true, nil
 		}
-		if archived, _ := g.State.Archived(); archived == 0 {
+		if g.Evicted() == 0 {
 			continue
 		}
 		past, err := node.Past(g)

@@ -14,14 +14,14 @@ import (
 
 // Where the project wants it, an order that is cancelled gives back what was redeemed on it. The
 // record of the cancelled order says so, and is durable before the first rollback. If the process
-// ends in between, the next start finds the record in memory and goes on, or the node that leads. A redemption is rolled
+// ends in between, the next start finds the record and goes on, or the node that leads. A redemption is rolled
 // back once at most, so nothing comes back twice, however often this runs.
 
 const (
 	// giveBackAgainEvery is how soon a rollback that failed is tried again.
 	giveBackAgainEvery = 5 * time.Second
 	// giveBackHolds is how long an order may wait for its rollbacks before the archiver waits,
-	// too: only what is in memory is found by the next start. Records stay there for a day.
+	// too: the next start reads only the last day of records.
 	giveBackHolds = time.Hour
 )
 
@@ -95,10 +95,10 @@ func (e *Offers) runGiveBacks(ctx context.Context) {
 	}
 	t := time.NewTicker(giveBackAgainEvery)
 	defer t.Stop()
-	for first := true; ; first = false {
+	for {
 		for i, g := range e.core.Shards {
-			if first || !e.core.IsAlone() {
-				read[i] = e.FindGiveBacks(ctx, i, read[i], last[i])
+			read[i] = e.FindGiveBacks(ctx, i, read[i], last[i])
+			if !e.core.IsAlone() {
 				last[i] = g.State.LastSeq() // who cancels an order now has until the next time
 			}
 		}
@@ -116,18 +116,25 @@ func (e *Offers) runGiveBacks(ctx context.Context) {
 }
 
 // FindGiveBacks finds the orders that are to give something back among the records after one and
-// up to another, and returns how far it has read.
+// up to another, and returns how far it has read. With after 0 it starts at the recent records.
 func (e *Offers) FindGiveBacks(ctx context.Context, index int, after, upTo uint64) uint64 {
 	g := e.core.Shards[index]
+	if after == 0 {
+		after = g.RecentStart()
+	}
 	for after < upTo && ctx.Err() == nil {
-		var found []uint64
-		found, after = g.State.RecordsOf(nil, after, shard.KindSale)
-		for _, at := range found {
+		found, next, err := g.RecordsOf(after, shard.KindSale)
+		for i := 0; i < len(found) && err == nil; i++ {
 			var rec shard.Record
-			if g.State.Record(at, &rec) && rec.GivesBack() {
-				e.GiveBacks.begin(cancelledOrder{index, at})
+			if _, err = storedRecord(g, found[i], &rec); err == nil && rec.GivesBack() {
+				e.GiveBacks.begin(cancelledOrder{index, found[i]})
 			}
 		}
+		if err != nil {
+			e.core.Log.Warn("failed to search for canceled orders; retrying", "shard", index, "error", err)
+			break
+		}
+		after = next
 	}
 	return after
 }

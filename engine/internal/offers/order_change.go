@@ -112,7 +112,7 @@ func (e *Offers) beginReplacement(ctx context.Context, c *core.Call, ref string,
 	}
 	x.id = e.core.Identify(c, opChangeOrder, e.core.FingerprintOf(opChangeOrder, x.order.Name, text))
 	x.findAnchor(e)
-	return x, nil
+	return x, OrNil(c, x.anchor.err)
 }
 
 // findAnchor finds where the key of the change belongs: to the order, whatever codes it has.
@@ -211,8 +211,8 @@ func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out 
 func (x *replacement) told(c *core.Call) (*shard.Record, error) {
 	rec := new(shard.Record)
 	if c.Key != "" {
-		if !x.g.State.OrderReceipt(x.anchor.slot, x.anchor.name, x.id.Key, rec) {
-			return nil, nil
+		if found, err := x.g.Receipt(x.anchor.keyRef(x.id.Key), rec); !found {
+			return nil, OrNil(c, err)
 		}
 		x.g.Show(rec)
 		return rec, SameRequest(c, rec, x.id.Fingerprint)

@@ -22,17 +22,28 @@ func answeredBefore(g *core.ShardGroup, id coupon.ID, key coupon.Hash, goods boo
 		}
 		rec := new(shard.Record)
 		if !goods {
-			if g.State.ReversalReceipt(shard.KindRollback, id, key, rec) || g.State.ReversalReceipt(shard.KindOrderRollback, id, key, rec) {
-				return rec, nil
+			for _, kind := range [...]shard.Kind{shard.KindRollback, shard.KindOrderRollback} {
+				if receipt, err := reversalReceipt(g, kind, id, key); receipt != nil || err != nil {
+					return receipt, err
+				}
 			}
 		} else if ok, err := Event(g, id, rec); !ok {
 			return nil, err
-		} else if g.State.ReversalReceipt(shard.KindReturn, requestOf(rec), key, rec) {
-			return rec, nil
+		} else if receipt, err := reversalReceipt(g, shard.KindReturn, requestOf(rec), key); receipt != nil || err != nil {
+			return receipt, err
 		}
 		id = next
 	}
 	return nil, nil
+}
+
+// reversalReceipt returns the rollback or return that was made under a key, or nil.
+func reversalReceipt(g *core.ShardGroup, kind shard.Kind, of coupon.ID, key coupon.Hash) (*shard.Record, error) {
+	rec := new(shard.Record)
+	if found, err := g.Receipt(shard.KeyRef{Kind: kind, Of: of, Key: key}, rec); !found {
+		return nil, err
+	}
+	return rec, nil
 }
 
 // findReplaced finds the answer for a request without a key that comes again after a change has taken its codes off the order.
@@ -102,10 +113,9 @@ func (r *GoodsReturn) answeredBefore(ctx context.Context, named coupon.ID) (*sha
 	if o == nil || err != nil {
 		return nil, err
 	}
-	rec = new(shard.Record)
 	for i := range o.Redemptions {
-		if r.G.State.ReversalReceipt(shard.KindReturn, o.Redemptions[i].Rec.ID, r.id.Key, rec) {
-			return rec, nil
+		if rec, err := reversalReceipt(r.G, shard.KindReturn, o.Redemptions[i].Rec.ID, r.id.Key); rec != nil || err != nil {
+			return rec, OrNil(r.C, err)
 		}
 	}
 	return nil, nil

@@ -131,8 +131,8 @@ func (e *Offers) orderWritten(ctx context.Context, c *core.Call, p *catalog.Proj
 	return o, err
 }
 
-// orderOfLate is an order as far as memory has it, for the time in which the lists are built. Orders are redeemed on soon
-// after they were written down, and memory has a day.
+// orderOfLate is an order as far as the shard indexes it, for the time in which the lists are built. Orders are redeemed on soon
+// after they were written down.
 func (e *Offers) orderOfLate(p *catalog.Project, name []byte, begun *RedeemedOn) (*ShopOrder, error) {
 	o := &ShopOrder{Name: name}
 	add := func(on RedeemedOn) {
@@ -147,7 +147,11 @@ func (e *Offers) orderOfLate(p *catalog.Project, name []byte, begun *RedeemedOn)
 	for _, g := range e.core.Shards {
 		for _, seq := range [...]uint64{g.State.Written(p.Ordinal, name), g.State.Paid(p.Ordinal, name)} {
 			on := RedeemedOn{G: g}
-			if g.State.Record(seq, &on.Rec) && on.Rec.Project == p.Ordinal && bytes.Equal(on.Rec.OrderName(), name) {
+			found, err := storedRecord(g, seq, &on.Rec)
+			if err != nil {
+				return nil, err
+			}
+			if found && on.Rec.Project == p.Ordinal && bytes.Equal(on.Rec.OrderName(), name) {
 				add(on)
 			}
 		}

@@ -19,6 +19,11 @@ type anchor struct {
 	slot     uint16      // where the name lives
 	name     uint64      // 0 when one code is asked for: then it is the code itself
 	unissued bool        // the name is no code's
+	err      error       // a failed read of the archive, which leaves slot unknown
+}
+
+func (a *anchor) keyRef(key coupon.Hash) shard.KeyRef {
+	return shard.KeyRef{Kind: shard.KindOrder, Slot: a.slot, Anchor: a.name, Key: key}
 }
 
 func (ld *loader) findAnchor() {
@@ -53,7 +58,7 @@ func (e *Offers) anchorIn(g *core.ShardGroup, name, key coupon.Hash) anchor {
 	if e.core.ShardOf(a.slot) != g {
 		a.slot = e.core.SlotIn(g, name.Lo)
 	}
-	a.slot = e.core.FormerSlot(name.Lo, func(slot uint16) bool { return g.State.OrderReceipt(slot, a.name, key, new(shard.Record)) }, a.slot)
+	a.slot, a.err = e.core.ReceiptSlot(g, name.Lo, a.keyRef(key))
 	return a
 }
 
@@ -114,6 +119,9 @@ func (ld *loader) findReceipt() {
 
 // lookBack looks in the history for the same.
 func (ld *loader) lookBack(ctx context.Context) error {
+	if err := ld.readArchivedReceipt(); err != nil {
+		return HistoryError(ld.C, err)
+	}
 	for i := range ld.Codes {
 		if p := &ld.Codes[i]; ld.receipt == nil {
 			if err := ld.lookBackFor(&p.Ref, p.Look); err != nil {

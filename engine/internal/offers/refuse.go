@@ -17,6 +17,8 @@ import (
 func (ev *Evaluation) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 	details, field := refusalDetails(c), ""
 	switch c.Outcome {
+	case coupon.CapacityExceeded:
+		details = ev.E.core.CapacityDetails()
 	case coupon.RedemptionRules:
 		if p.skip != "" {
 			details = notStackable

@@ -160,11 +160,14 @@ func (r *GoodsReturn) propose(ctx context.Context, named coupon.ID, seen uint64)
 // InsteadOf answers a retry, for which the goods are back already: a refusal stands only
 // when the key has no answer (P3).
 func (r *GoodsReturn) insteadOf(refusal error) (shard.Reply, error) {
-	var rec shard.Record
-	if !r.G.State.ReversalReceipt(shard.KindReturn, r.Sold.parent.ID, r.id.Key, &rec) {
+	rec, err := reversalReceipt(r.G, shard.KindReturn, r.Sold.parent.ID, r.id.Key)
+	if err != nil {
+		return shard.Reply{}, HistoryError(r.C, err)
+	}
+	if rec == nil {
 		return shard.Reply{}, refusal
 	}
-	return shard.Reply{Outcome: coupon.OK, Seq: rec.Seq, Replayed: true}, SameRequest(r.C, &rec, r.id.Fingerprint)
+	return shard.Reply{Outcome: coupon.OK, Seq: rec.Seq, Replayed: true}, SameRequest(r.C, rec, r.id.Fingerprint)
 }
 
 // coin is the smallest amount that goes back. Older projects know no coins.

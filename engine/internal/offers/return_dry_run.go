@@ -24,7 +24,10 @@ func (r *GoodsReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*
 		return nil, err
 	}
 	var told shard.Record
-	if g.State.ReversalReceipt(shard.KindReturn, r.Sold.parent.ID, r.id.Key, &told) {
+	switch found, err := g.Receipt(shard.KeyRef{Kind: shard.KindReturn, Of: r.Sold.parent.ID, Key: r.id.Key}, &told); {
+	case err != nil:
+		return nil, HistoryError(c, err)
+	case found:
 		return r.replay(&told)
 	}
 	for range AttemptsMax {

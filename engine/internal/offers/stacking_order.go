@@ -111,7 +111,11 @@ func (ld *loader) checkUnindexedStack() error {
 	}
 	var last shard.Record
 	number, state := ld.orderNumber(), ld.group.State
-	if state.Record(state.Paid(ld.project.Ordinal, number), &last) && last.Project == ld.project.Ordinal && bytes.Equal(last.OrderName(), number) {
+	found, err := storedRecord(ld.group, state.Paid(ld.project.Ordinal, number), &last)
+	if err != nil {
+		return HistoryError(ld.C, err)
+	}
+	if found && last.Project == ld.project.Ordinal && bytes.Equal(last.OrderName(), number) {
 		return ViewError(ld.C, views.ErrNotReady)
 	}
 	return nil

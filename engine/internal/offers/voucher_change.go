@@ -162,7 +162,10 @@ func datesAfter(v *shard.CodeView, q *shard.Update) (from, until int64) {
 // second time and was answered meanwhile (P3).
 func (e *Offers) unlessChanged(ctx context.Context, c *core.Call, r *codeRef, refusal error, id core.Identity) (*wire.Voucher, error) {
 	var l shard.Look
-	if err := e.lookCurrent(ctx, r, &l); err != nil || !l.HasReceipt {
+	if err := e.lookCurrent(ctx, r, &l); err != nil {
+		return nil, core.Replication(c, err)
+	}
+	if !l.HasReceipt {
 		return nil, refusal
 	}
 	return e.stored(c, r.Group, &l.Receipt, id.Fingerprint)

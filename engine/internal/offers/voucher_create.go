@@ -154,8 +154,8 @@ func (n *creation) text(code coupon.Code) codeText {
 // asked of memory: a receipt that is there was committed.
 func (n *creation) before(t *codeText) (*wire.Voucher, error) {
 	var l shard.Look
-	if t.ref.Look(&l); !l.HasReceipt {
-		return nil, nil
+	if err := t.ref.lookWithReceipt(&l); !l.HasReceipt {
+		return nil, OrNil(n.c, err)
 	}
 	return n.e.stored(n.c, t.ref.Group, &l.Receipt, n.id.Fingerprint)
 }
@@ -229,7 +229,7 @@ func (n *creation) create(ctx context.Context, t *codeText) (*wire.Voucher, erro
 		return nil, err
 	}
 	if reply.Outcome != coupon.OK {
-		out := core.Refused(n.c, reply.Outcome, "")
+		out := n.e.core.Rejected(n.c, reply.Outcome)
 		out.ResourceID, out.ResourceType = t.code.Issued, "voucher"
 		return nil, out
 	}

@@ -83,8 +83,8 @@ func (n *creation) claimPrint(campaign *catalog.Campaign) uint64 {
 func (n *creation) drawnBefore(ctx context.Context) (*wire.Voucher, error) {
 	slot := n.claimSlot()
 	var rec shard.Record
-	if !n.e.core.ShardOf(slot).State.Claimed(slot, n.id.Key, &rec) {
-		return nil, nil
+	if found, err := n.e.core.ShardOf(slot).Receipt(shard.KeyRef{Kind: shard.KindClaim, Slot: slot, Key: n.id.Key}, &rec); !found {
+		return nil, OrNil(n.c, err)
 	}
 	if err := n.e.core.CatLog.WaitApplied(ctx, rec.CatalogIndex); err != nil {
 		return nil, core.Replication(n.c, err)
@@ -96,7 +96,9 @@ func (n *creation) drawnBefore(ctx context.Context) (*wire.Voucher, error) {
 	var made *wire.Voucher
 	_, err := n.eachText(campaign, func(t *codeText) (bool, error) {
 		var l shard.Look
-		t.ref.Look(&l)
+		if err := t.ref.lookWithReceipt(&l); err != nil {
+			return true, HistoryError(n.c, err)
+		}
 		if !l.HasReceipt {
 			return !l.View.Found, nil // at a text that never was a code nothing was made yet
 		}
@@ -157,7 +159,7 @@ func (n *creation) claim(ctx context.Context) error {
 		return err
 	}
 	if reply.Outcome != coupon.OK {
-		return core.Refused(n.c, reply.Outcome, "")
+		return n.e.core.Rejected(n.c, reply.Outcome)
 	}
 	return nil
 }

@@ -188,6 +188,10 @@ export const forms: Record<string, string> = {
   'This node has failed and must be restarted': 'Dieser Server ist ausgefallen und muss neu gestartet werden',
   'This node was removed from the cluster: use another node': 'Dieser Server gehört nicht mehr zum Cluster: Ein anderer antwortet',
   'This node has lost contact with the other nodes': 'Dieser Server hat keine Verbindung zu den anderen',
+  'Codes, customers and their counters fill the memory budget. Increase --memory-budget':
+    'Codes, Kunden und ihre Zähler füllen das Speicherbudget. Erhöhen Sie --memory-budget',
+  'Records that are not archived yet fill the memory budget. Check the disk, finalize a pending upgrade, or increase --memory-budget':
+    'Noch nicht archivierte Einträge füllen das Speicherbudget. Prüfen Sie die Festplatte, schließen Sie ein offenes Upgrade ab oder erhöhen Sie --memory-budget',
   'This node is out of memory': 'Der Speicher dieses Servers ist voll',
   'The cluster has no leader: a majority of its nodes must be running and connected': 'Der Cluster hat keinen Leader: Die Mehrheit der Server muss laufen und verbunden sein',
   'The queue of this shard is full': 'Die Warteschlange ist voll',

@@ -1,0 +1,65 @@
+package core
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+const (
+	// scanStep bounds the archived records that one call of RecordsOf reads.
+	scanStep = 4096
+	// reindexMax is twice the number of orders that the shard's tables of recent orders hold.
+	reindexMax = 1 << 19
+)
+
+// RecordsOf returns the next records of the given kinds after a sequence, and how far it has read.
+// Unlike the shard's method, it does not skip archived records.
+func (g *ShardGroup) RecordsOf(after uint64, kinds ...shard.Kind) (found []uint64, upTo uint64, err error) {
+	found, upTo = g.State.RecordsOf(nil, after, kinds...)
+	archived, _ := g.State.Archived()
+	if after >= archived {
+		return found, upTo, nil
+	}
+	found, upTo = found[:0], min(archived, after+scanStep)
+	err = g.scanArchive(after, upTo, func(rec *shard.Record) {
+		if slices.Contains(kinds, rec.Kind) {
+			found = append(found, rec.Seq)
+		}
+	})
+	return found, upTo, err
+}
+
+func (g *ShardGroup) scanArchive(after, upTo uint64, visit func(*shard.Record)) error {
+	if err := g.CompleteHistory(); err != nil {
+		return err
+	}
+	var rec shard.Record
+	return historyError(g.History.Scan(after, upTo, func(b []byte) error {
+		err := shard.DecodeRecord(b, &rec)
+		if err == nil {
+			visit(&rec)
+		}
+		return err
+	}))
+}
+
+// RecentStart returns the sequence after which recovery looks for unfinished work. That covers
+// memory and the last day of early-archived records, however long the server was down.
+func (g *ShardGroup) RecentStart() uint64 {
+	archived, _ := g.State.Archived()
+	early, until := g.State.EarlyArchive()
+	if early < archived {
+		return archived
+	}
+	newest := until - coupon.KeyMemoryMillis
+	return min(archived, g.History.Before(newest-coupon.KeyMemoryMillis))
+}
+
+// ReindexRecent restores early-archived records to the shard's tables of recent orders at startup.
+// Redemptions rely on those until the views have caught up.
+func (g *ShardGroup) ReindexRecent() error {
+	archived, _ := g.State.Archived()
+	return g.scanArchive(max(g.RecentStart(), archived-min(archived, reindexMax)), archived, g.State.Reindex)
+}

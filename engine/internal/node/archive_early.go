@@ -1,0 +1,112 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// Under memory pressure the leader archives records of any age (docs/adr/0033).
+const (
+	// One in tailShare records stays in memory, for commands in flight and readers of the journal.
+	tailShare = 8
+	// pressureRetry is the pause before another attempt while pressure persists.
+	pressureRetry = 100 * time.Millisecond
+	// announceWait bounds the delay that an unreachable node adds to a segment.
+	announceWait = 100 * time.Millisecond
+	// refundGrace is how much longer early archiving ignores a failing refund than regular archiving
+	// does. Recovery reads a day of early-archived records.
+	refundGrace = 12 * time.Hour
+)
+
+// WatchPressure runs after every entry of a shard, on the goroutine of Apply.
+func (e *Node) WatchPressure(g *core.ShardGroup) {
+	p := g.State.Pressure()
+	if e.UnderPressure(p) {
+		wake(e.archiveKick)
+	}
+	if early, _ := g.State.EarlyArchive(); early <= g.History.Durable() {
+		return
+	}
+	wake(e.historyKick)
+	// A slow follower, or a restore that replays a whole sale, must pause to bound its memory.
+	if holdsTooMuch(p) {
+		if err := g.CompleteHistory(); err != nil && e.Running.Err() == nil {
+			e.noteArchiveFailure("the history was not written", g, err)
+		}
+	}
+}
+
+func wake(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}
+
+// holdsTooMuch reports whether archived records that cannot be freed yet have reached their limit.
+func holdsTooMuch(p shard.Pressure) bool { return p.Unfreed > p.Budget/2 }
+
+// relievePressure archives where memory is short, and reports whether pressure persists.
+func (e *Node) relievePressure(ctx context.Context) (persists bool) {
+	for _, g := range e.Shards {
+		if e.UnderPressure(g.State.Pressure()) {
+			e.ArchiveDue(ctx) // old records may suffice, and need no format 4
+		}
+		if !e.UnderPressure(g.State.Pressure()) {
+			continue
+		}
+		err := e.relieve(ctx, g)
+		if err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
+			e.noteArchiveFailure("the journal was not archived", g, err)
+		}
+		persists = persists || e.UnderPressure(g.State.Pressure())
+	}
+	return persists
+}
+
+func (e *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
+	if e.Disk.Low.Load() || e.InRecovery() != "" || e.KeepsJournal(time.Now().Add(-refundGrace)) {
+		return nil
+	}
+	archived, _ := g.State.Archived()
+	if holdsTooMuch(g.State.Pressure()) {
+		// Evicting more would admit records without freeing any. Memory is freed only when an entry
+		// is applied, and all writers may be waiting, so propose one that has no effect.
+		return e.proposeArchive(ctx, g, &shard.Archive{Seq: archived})
+	}
+	last := g.State.LastSeq()
+	return e.ArchiveEarly(ctx, g, last-(last-archived)/tailShare)
+}
+
+// ArchiveEarly archives the records up to a sequence regardless of their age. It returns
+// core.ErrOlderNodes until every node checks idempotency keys against the archive.
+func (e *Node) ArchiveEarly(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
+	if err := e.VersionFor(ctx, catalog.Format4); err != nil {
+		return err
+	}
+	began := time.Now()
+	announce, cancel := context.WithTimeout(ctx, announceWait)
+	e.writtenByAll(announce, g, upTo) // followers write the segment in parallel, and are not awaited
+	cancel()
+	for archived, _ := g.State.Archived(); archived < upTo; archived, _ = g.State.Archived() {
+		if g.History.Durable() <= archived {
+			if err := e.WriteHistory(ctx, g, upTo); err != nil {
+				return err
+			}
+		}
+		step := g.State.ArchiveStep(min(upTo, g.History.Durable()))
+		if err := e.proposeArchive(ctx, g, &shard.Archive{Seq: step, Early: true}); err != nil {
+			return err
+		}
+		if holdsTooMuch(g.State.Pressure()) {
+			break
+		}
+	}
+	e.Counters.archiving.Observe(time.Since(began).Seconds())
+	return nil
+}

@@ -1,0 +1,5 @@
+//go:build !wrongclock
+
+package node
+
+func forcedArchiveThreshold() int64 { return 0 }

@@ -1,0 +1,90 @@
+package shard
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+func (w *world) archiveEarly() {
+	w.t.Helper()
+	if r := w.apply(AppendArchive(w.header(KindArchive, 0, ""), &Archive{Seq: w.s.LastSeq(), Early: true})); r.Outcome != coupon.OK {
+		w.t.Fatalf("archive: %+v", r)
+	}
+}
+
+func TestEarlyArchiveKeepsUsedCodesTouched(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	for _, code := range []string{"SPENT", "FRESH", "DISABLED"} {
+		w.create(code, 0, Spec{Mask: SpecGift, Gift: 100, Currency: 840})
+	}
+	v := w.look("SPENT").View
+	w.apply(AppendBalance(w.header(KindBalance, v.Slot, ""), &Balance{Project: 1, Ordinal: v.Ordinal, Amount: -40}))
+	w.archiveEarly()
+	v = w.look("DISABLED").View
+	w.apply(AppendEnable(w.header(KindEnable, v.Slot, ""), &Enable{Project: 1, Ordinal: v.Ordinal}))
+	for _, w := range []*world{w.restored(), w} {
+		for code, want := range map[string]coupon.Outcome{"SPENT": coupon.InvalidAmount, "FRESH": coupon.OK, "DISABLED": coupon.OK} {
+			v := w.look(code).View
+			if r := w.apply(AppendDelete(w.header(KindDelete, v.Slot, ""), &Delete{Project: 1, Ordinal: v.Ordinal, Untouched: true})); r.Outcome != want {
+				t.Errorf("%s: got %v, want %v", code, r.Outcome, want)
+			}
+		}
+	}
+}
+
+// Replicas must agree on every guard, whether or not they have indexed the archived records.
+func TestEarlyArchiveOutdatesOrderGuards(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	name, customer := []byte("order"), coupon.ID{Slot: 1, Seq: 1}
+	details := AppendDetail(nil, TagOrderSource, name)
+	w.create("A", 0, Spec{})
+	last := w.redeem("A", "", Redeem{Details: details}).Seq
+	w.archiveEarly()
+	reindexed := w.restored()
+	reindexed.s.Reindex(&Record{Kind: KindRedeem, Seq: last, Project: 1, Customer: customer, Details: details})
+	for i, s := range []*Shard{w.s, w.restored().s, reindexed.s} {
+		for seen, want := range map[uint64]bool{last - 1: false, last: true} {
+			got := [...]bool{s.paidStands(seen, 1, details), s.pastStands(seen, customer), s.orderStands(seen, 1, name), !s.changedSince(seen, 1, name)}
+			if got != [...]bool{want, want, want, want} {
+				t.Errorf("replica %d, seen %d: %v", i, seen, got)
+			}
+		}
+	}
+}
+
+func TestEarlyArchiveCountsWhatASnapshotHolds(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.create("A", 0, Spec{})
+	before := w.s.Pressure()
+	snapshot, err := w.s.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, unfreed := range []int64{before.Records - eventBytes, 0} {
+		w.archiveEarly()
+		w.archiveEarly() // memory is freed by the next entry
+		if p := w.s.Pressure(); p.Records != 0 || p.Unfreed != unfreed || p.Permanent != before.Permanent {
+			t.Errorf("got %+v after %+v", p, before)
+		}
+		snapshot.Release()
+	}
+}
+
+func TestKeyCheckFormat(t *testing.T) {
+	t.Parallel()
+	cmd := AppendClaim(AppendHeader(nil, &Header{Kind: KindClaim}), &Claim{Project: 1})
+	cmd = WithKeyCheck(cmd, 7, &Record{Kind: KindClaim, Seq: 3})
+	if err := Verify(cmd); err != nil || Since(cmd) != 4 {
+		t.Fatalf("version %d, %v", Since(cmd), err)
+	}
+	for n := range len(cmd) {
+		if err := Verify(cmd[:n]); !errors.Is(err, ErrFormat) {
+			t.Errorf("truncated to %d bytes: %v", n, err)
+		}
+	}
+}

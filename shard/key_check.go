@@ -1,0 +1,200 @@
+package shard
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// Apply cannot read the history. While that holds live idempotency keys, the proposer searches it
+// and appends the result to every keyed command, marked with FlagKeyCheck:
+//
+//	command | receipt | length of the receipt u32 | last record searched u64
+//
+// A command whose search is missing, or ends before the newest early-archived record, gets
+// LookAgain. The search and memory therefore cover the whole journal (P3).
+const (
+	keyCheckBytes = 12
+	headerFlagsAt = 4
+)
+
+type keyCheck struct {
+	upTo    uint64
+	receipt front // empty if the key is unused
+}
+
+// WithKeyCheck returns a copy of cmd with the result of searching the history up to a record.
+// receipt is nil if the search found none.
+func WithKeyCheck(cmd []byte, upTo uint64, receipt *Record) []byte {
+	out := append(make([]byte, 0, len(cmd)+keyCheckBytes), cmd...)
+	binary.LittleEndian.PutUint16(out[headerFlagsAt:], flagsOf(cmd)|FlagKeyCheck)
+	if receipt != nil {
+		out = AppendArchived(out, receipt)
+	}
+	out = binary.LittleEndian.AppendUint32(out, uint32(len(out)-len(cmd)))
+	return binary.LittleEndian.AppendUint64(out, upTo)
+}
+
+func flagsOf(cmd []byte) uint16 { return binary.LittleEndian.Uint16(cmd[headerFlagsAt:]) }
+
+// decodeCommand is DecodeHeader for a whole command, which may end in a key check.
+func decodeCommand(cmd []byte, h *Header) (body []byte, check keyCheck, err error) {
+	body, err = DecodeHeader(cmd, h)
+	if err != nil || h.Flags&FlagKeyCheck == 0 {
+		return body, check, err
+	}
+	end := len(body) - keyCheckBytes
+	if end < 0 || int64(binary.LittleEndian.Uint32(body[end:])) > int64(end) {
+		return nil, check, fmt.Errorf("key check: %w", ErrFormat)
+	}
+	start := end - int(binary.LittleEndian.Uint32(body[end:]))
+	check = keyCheck{binary.LittleEndian.Uint64(body[end+4:]), body[start:end]}
+	if start < end && !IsRecord(check.receipt) {
+		return nil, check, fmt.Errorf("receipt of a key check: %w", ErrFormat)
+	}
+	return body[:start], check, nil
+}
+
+// missesArchivedKeys reports whether the command's key may be in records that were not searched.
+func (s *Shard) missesArchivedKeys(h *Header) bool {
+	return s.HasArchivedKeys() && !h.Key.IsZero() && s.keyCheck.upTo < s.early.seq.Load()
+}
+
+// carriedReceipt returns the receipt that came with the command, unless it has expired or a
+// rollback has released its key since.
+func (s *Shard) carriedReceipt(h *Header) front {
+	f := s.keyCheck.receipt
+	if len(f) == 0 || f.id().Slot != h.Slot || !s.answers(s.now, f, f.kind(), h.Key) {
+		return nil
+	}
+	return f
+}
+
+// KeyRef identifies an idempotency key within its scope. The zero value refers to no key.
+type KeyRef struct {
+	Kind Kind
+	Slot uint16
+	Key  coupon.Hash
+	// At most one of the following is set.
+	Anchor uint64    // the ordinal of a code, or the name of an order
+	Of     coupon.ID // what a rollback or return reverses
+	Code   *Query    // the code that KindCreate issues
+}
+
+func (k *KeyRef) anchor() uint64 {
+	if k.Of != (coupon.ID{}) {
+		return packID(k.Of)
+	}
+	return k.Anchor
+}
+
+// Trace returns the trace under which the history indexes the key's receipts.
+func (k *KeyRef) Trace() uint64 { return ReceiptTrace(k.Kind, k.Slot, k.anchor(), k.Key) }
+
+// IsReceipt reports whether an encoded record is an unexpired receipt for k. It does not consider
+// whether a rollback has released the key.
+func (s *Shard) IsReceipt(k *KeyRef, record []byte) bool {
+	f := front(record)
+	if f.key() != k.Key || keyKind(f.kind()) != keyKind(k.Kind) || f.id().Slot != k.Slot || !f.anchoredAt(k.anchor()) || !alive(s.Now(), f) {
+		return false
+	}
+	if k.Code == nil {
+		return true
+	}
+	p := s.rlock(k.Slot)
+	defer p.mu.RUnlock()
+	s.meta.RLock()
+	defer s.meta.RUnlock()
+	return s.sameText(k.Slot, f.ordinal(), k.Code.Project, k.Code.Rules, k.Code.Folded, new([]byte))
+}
+
+// KeyRefsOf returns where Apply looks for the receipt of a command, in order of precedence.
+func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
+	var h Header
+	body, err := DecodeHeader(cmd, &h)
+	if err != nil || h.Key.IsZero() {
+		return refs, err
+	}
+	k := KeyRef{Kind: h.Kind, Slot: h.Slot, Key: h.Key}
+	switch h.Kind {
+	case KindMessage:
+		var inner []byte
+		if inner, err = decodeMessage(body, new(Message)); len(inner) > 0 {
+			return KeyRefsOf(inner)
+		}
+	case KindOrder, KindPast, KindReplace:
+		return orderKeyRefs(&h, body)
+	case KindRollback:
+		var q Rollback
+		err = decodeRollback(body, &q)
+		k.Of = q.Redemption
+	case KindOrderRollback, KindReturn:
+		var q Reversal
+		err = decodeReversal(h.Kind, body, &q)
+		k.Of = q.Parent
+	case KindCreate:
+		var q Create
+		if err := q.fields(reading(body)).end(); err != nil {
+			return refs, err
+		}
+		k.Code = &Query{Project: q.Project, Rules: q.Rules}
+		k.Code.Folded, err = q.Rules.AppendFolded(nil, q.Code.Issued)
+	case KindRedeem, KindEnable, KindUpdate, KindDelete, KindBalance, KindPending:
+		k.Anchor, err = codeAnchor(h.Kind, body)
+	case KindCustomer, KindForget, KindClaim, KindPublish, KindSale, KindHappening:
+	default:
+		return refs, nil // idempotent without a receipt
+	}
+	return [2]KeyRef{k}, err
+}
+
+// orderKeyRefs mirrors receiptOfOrder.
+func orderKeyRefs(h *Header, body []byte) (refs [2]KeyRef, err error) {
+	var o Order
+	if h.Kind == KindReplace {
+		err = decodeReplace(body, new(Replace), &o, new(Customer))
+	} else {
+		err = decodeOrder(body, &o, new(Customer))
+	}
+	if err != nil || o.ReserveUntil != 0 {
+		return refs, err
+	}
+	if o.Name != 0 {
+		refs[0] = KeyRef{Kind: KindOrder, Slot: h.Slot, Key: h.Key, Anchor: o.Name}
+	}
+	if o.Anchor != NoCode {
+		refs[1] = KeyRef{Kind: KindRedeem, Slot: h.Slot, Key: h.Key, Anchor: uint64(o.Anchor)}
+	}
+	return refs, nil
+}
+
+// codeAnchor returns the ordinal of the code that a single-code command changes.
+func codeAnchor(kind Kind, body []byte) (uint64, error) {
+	switch kind {
+	case KindRedeem:
+		var q Redeem
+		err := decodeRedeem(body, &q, new(Customer))
+		return uint64(q.Ordinal), err
+	case KindEnable:
+		var q Enable
+		err := q.fields(reading(body)).end()
+		return uint64(q.Ordinal), err
+	case KindUpdate:
+		var q Update
+		err := q.fields(reading(body)).end()
+		return uint64(q.Ordinal), err
+	case KindDelete:
+		var q Delete
+		err := q.fields(reading(body)).end()
+		return uint64(q.Ordinal), err
+	case KindBalance:
+		var q Balance
+		err := q.fields(reading(body)).end()
+		return uint64(q.Ordinal), err
+	default:
+		var q ChangePending
+		err := q.fields(reading(body)).end()
+		return uint64(q.Ordinal), err
+	}
+}
