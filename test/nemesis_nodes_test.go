@@ -121,7 +121,7 @@ func (n *node) launch() {
 	}
 	args = append(args, "--election-timeout", cmp.Or(os.Getenv(electionEnv), election))
 	n.cmd = exec.Command(args[0], args[1:]...)
-	n.cmd.Env = environment("SCRIP_TEST_CLOCK=" + n.clock)
+	n.cmd.Env = environment("SCRIP_TEST_CLOCK="+n.clock, "SCRIP_TEST_ARCHIVE_EARLY=1")
 	n.url, n.opsURL = "http://"+at(n.i, publicPort), "http://"+at(n.i, opsPort)
 	n.addr.Store(at(n.i, publicPort))
 	n.down = false

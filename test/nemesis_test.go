@@ -309,12 +309,23 @@ func (s *strikes) finish() {
 		s.serving(n)
 	}
 	s.equal()
+	s.checkEarlyArchiving()
 	s.goodbye()
 	t.Logf("checked in %.1f s", time.Since(began).Seconds())
 	for _, n := range s.nodes {
 		if !n.down {
 			n.stop()
 		}
+	}
+}
+
+// checkEarlyArchiving fails unless the faults met constant early archiving.
+func (s *strikes) checkEarlyArchiving() {
+	n := s.leader()
+	records, segments := n.metricSum("scrip_shard_early_archived_seq"), n.metricSum("scrip_history_segments")
+	s.t.Logf("%.0f records were archived early, in %.0f segments", records, segments)
+	if records == 0 || segments < 5 {
+		s.t.Error("too little was archived early")
 	}
 }
 
