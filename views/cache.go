@@ -24,13 +24,11 @@ type cache[T any, P interface {
 	*T
 	value
 }] struct {
-	max    int
-	exists *existenceFilter // of the keys that have a value; nil: any may have
-	buffer *writeBuffer     // has values that began there; nil: has none
-	rows   map[cacheKey]*cacheEntry[T]
-	ring   []*cacheEntry[T]
-	hand   int
-	dirty  []*cacheEntry[T]
+	max   int
+	rows  map[cacheKey]*cacheEntry[T]
+	ring  []*cacheEntry[T]
+	hand  int
+	dirty []*cacheEntry[T]
 }
 
 type cacheEntry[T any] struct {
@@ -47,26 +45,26 @@ func newCache[T any, P interface {
 	return cache[T, P]{max: most, rows: map[cacheKey]*cacheEntry[T]{}}
 }
 
-// edit returns the value of a key, which the caller changes and the next commit
-// writes.
+// edit returns the value of a key for modification. The next commit writes it.
 func (c *cache[T, P]) edit(r pebble.Reader, key []byte) (P, error) {
-	if v := c.remembered(key); v != nil {
+	if v := c.cached(key); v != nil {
 		return v, nil
 	}
-	row := c.place()
-	if c.exists == nil || c.exists.mayHave(key) {
-		if err := c.load(r, key, P(&row.v)); err != nil {
-			row.key = cacheKey{} // in the ring, but of no key
-			return nil, err
-		}
-	}
-	row.key = cacheKeyOf(key)
-	c.rows[row.key] = row
-	return c.change(row), nil
+	v := c.insert(key)
+	return v, get(r, key, v)
 }
 
-// remembered is edit of a key that is remembered, or nil.
-func (c *cache[T, P]) remembered(key []byte) P {
+// insert adds a zero value for a key that is not cached. If the caller then fails to load it,
+// the cache must be discarded.
+func (c *cache[T, P]) insert(key []byte) P {
+	row := c.place()
+	row.key = cacheKeyOf(key)
+	c.rows[row.key] = row
+	return c.change(row)
+}
+
+// cached is edit without loading: it returns nil on a miss.
+func (c *cache[T, P]) cached(key []byte) P {
 	row := c.rows[cacheKeyOf(key)]
 	if row == nil {
 		return nil
@@ -81,15 +79,6 @@ func (c *cache[T, P]) change(row *cacheEntry[T]) P {
 		c.dirty = append(c.dirty, row)
 	}
 	return &row.v
-}
-
-func (c *cache[T, P]) load(r pebble.Reader, key []byte, v P) error {
-	if c.buffer != nil {
-		if form, ok := c.buffer.find(key); ok {
-			return v.decode(form)
-		}
-	}
-	return get(r, key, v)
 }
 
 // nearlyFull: so many have changed that what is asked for often may soon have no room.
@@ -166,8 +155,7 @@ func get(r pebble.Reader, key []byte, v value) error {
 	return errors.Join(v.decode(b), closer.Close())
 }
 
-// cacheKey is a key of the store in a form that maps compare quickly and the
-// collector need not look at.
+// cacheKey is a comparable key without pointers.
 type cacheKey struct {
 	n uint8
 	b [keyBytesMax]byte

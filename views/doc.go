@@ -66,8 +66,11 @@
 //
 //	follow.go               reads the journal of one shard
 //	throttle.go             how much of a core it may take, and so how far lists are behind
-//	writer.go               what one write has; writebuffer.go, cache.go hold it until then
-//	existencefilter.go      says without a read that something is not there yet
+//	journalreader.go        sequential reads from memory or the archive
+//	writer.go               the state of one commit
+//	cache.go                decoded values; scopecache.go adds a shortcut for new heads and counts
+//	existencefilter.go      proves that a key is new; nursery.go holds its first value
+//	writebuffer.go          sorts a commit; ingest.go writes a large one as a table
 //	rebuild.go              throws a damaged store away and begins anew
 //
 // How lists are stored:
@@ -92,11 +95,10 @@
 //
 // # What is bounded (P10)
 //
-// A write holds about commitKeys keys; a page has at most pageMax entries. Memory is
-// at most about 120 MB, however many lists there are: 48 MB of Pebble's (store.go),
-// 48 MB of heads and counts that were in use lately (writer.go), 16 MB that say what
-// does not exist (existencefilter.go), and 8 MB for what is written next
-// (writebuffer.go). It grows with use: an empty view takes less than 2 MB.
+// A commit holds about commitKeys keys, and a page at most pageMax entries. Memory grows with
+// use, from under 2 MB to about 80 MB in a long sale. The bounds are 48 MB for Pebble (store.go),
+// 48 MB for cached heads and counts, 35 MB for the write buffer and the nursery (writer.go), and
+// 16 MB for the existence filter, or 48 MB beyond six million keys.
 //
 // # What it refuses to do
 //

@@ -2,49 +2,71 @@ package views
 
 import (
 	"bytes"
+	"slices"
 	"sync/atomic"
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// existenceFilter says of lists and counts that they do not exist yet, so that a code's, an
-// order's or a customer's first redemption reads nothing: most lists of an order,
-// and of a code that is used once, are asked for once in their life.
+// existenceFilter proves that a list head or a count does not exist, so the first redemption of a
+// code, order or customer reads nothing from the store.
 //
-// It is a row of blocked Bloom filters (Putze, Sanders and Singler 2007), each
-// twice the one before it. It has no false negatives: a key is added when it is
-// asked for, and what the store held before is read once, some keys at a time,
-// until when everything may exist. When the last filter is full, more and more
-// questions are answered by the store, as they were without it.
+// It is a stack of blocked Bloom filters (Putze, Sanders and Singler 2007). A false positive costs
+// as much as projecting ten checkouts and each layer costs a cache miss, so the layers are few and
+// sparse. Once the last one is full, false positives gradually increase.
 //
-// The follower writes it. Whoever asks lacks may do so at any time.
+// After a start, every key may exist until scan has loaded the stored ones. Only the follower
+// writes the filter; lacks is safe for concurrent use.
 type existenceFilter struct {
 	layers atomic.Pointer[[][]filterBlock]
-	room   int         // blocks that may still be added
-	n      int         // added to the last layer
-	unread [][2][]byte // parts of the store, from and until
-	whole  atomic.Bool // nothing is unread
+	growth []int       // sizes of the layers still to be added, in blocks
+	n      int         // keys in the last layer
+	unread [][2][]byte // key ranges that scan has yet to load
+	whole  atomic.Bool // unread is empty
 }
 
-// filterBlock is one cache line.
+// filterBlock is one cache line. A key sets one bit in each word.
 type filterBlock [8]atomic.Uint64
 
 const (
-	// filterFirstBlocks and filterBlocks: from 256 KiB on to 16 MiB for all followers,
-	// which is 13 million keys at 10 bits.
-	filterFirstBlocks = 4 << 10
-	filterBlocks      = 256 << 10
-	filterBlockKeys   = 512 / 10
-	filterBits        = 6
-	// filterScanKeys are read from the store at a time: about half a millisecond.
+	// Layer sizes, shared by all followers.
+	filterSmallBlocks  = 4 << 10   // 256 KiB, 100,000 keys
+	filterMediumBlocks = 256 << 10 // 16 MiB, 6 million keys
+	filterLargeBlocks  = 512 << 10 // 32 MiB, 12 million keys
+	// filterBlockKeys keeps the false positives of a full layer below 0.1%.
+	filterBlockKeys = 24
+	// filterScanKeys is the number of keys that scan loads per call: about half a millisecond.
 	filterScanKeys = 2048
 )
 
-// newExistenceFilter begins to read what the store has of a shard.
+// keyHash is the hash of a head's or a count's key. Tables place a key by its scope alone, so all
+// keys of one customer or order share a cache line.
+type keyHash struct {
+	scope uint32
+	key   uint64
+}
+
+func hashKey(key []byte) keyHash {
+	end := 3 + scopeBytes(key[3])
+	h := xxhash.Sum64(key[3:end])
+	variant := uint64(0)
+	if key[0] == keyList {
+		variant = 1 + uint64(key[end]) // the class
+	}
+	return keyHash{scope: uint32(h >> 32), key: (h + variant) * 0x9e3779b97f4a7c15}
+}
+
+// bit is the key's bit in one word of its block.
+func (h keyHash) bit(word int) uint64 { return 1 << (h.key >> (58 - 6*word) & 63) }
+
+func (h keyHash) block(layer []filterBlock) *filterBlock {
+	return &layer[uint64(h.scope)*uint64(len(layer))>>32]
+}
+
 func newExistenceFilter(shard, followers int) *existenceFilter {
-	s := &existenceFilter{room: filterBlocks/followers - filterFirstBlocks}
-	s.layers.Store(&[][]filterBlock{make([]filterBlock, filterFirstBlocks)})
+	s := &existenceFilter{growth: []int{filterMediumBlocks / followers, filterLargeBlocks / followers}}
+	s.layers.Store(&[][]filterBlock{make([]filterBlock, max(1, filterSmallBlocks/followers))})
 	for _, kind := range [...]byte{keyList, keyCounts} {
 		from := appendShard(nil, kind, shard)
 		s.unread = append(s.unread, [2][]byte{from, after(from)})
@@ -52,69 +74,46 @@ func newExistenceFilter(shard, followers int) *existenceFilter {
 	return s
 }
 
-// mayHave is false when neither the store nor a batch has this head or count. A
-// key of which it is false is remembered from now on.
-func (s *existenceFilter) mayHave(key []byte) bool {
-	h := xxhash.Sum64(key)
+// insert adds a key and reports whether it is certainly new.
+func (s *existenceFilter) insert(h keyHash) (isNew bool) {
 	if s.has(h) {
-		return true
+		return false
 	}
-	s.add(h)
-	return len(s.unread) > 0
-}
-
-// lacks is true when no record that is covered has made this head or count.
-func (s *existenceFilter) lacks(key []byte) bool {
-	return s.whole.Load() && !s.has(xxhash.Sum64(key))
-}
-
-func (s *existenceFilter) has(h uint64) bool {
 	layers := *s.layers.Load()
-	for i := range layers {
-		if block := blockOf(layers[i], h); block.has(h) {
+	last := layers[len(layers)-1]
+	if s.n >= len(last)*filterBlockKeys && len(s.growth) > 0 {
+		last = make([]filterBlock, s.growth[0])
+		s.growth, s.n = s.growth[1:], 0
+		grown := append(slices.Clip(layers), last)
+		s.layers.Store(&grown)
+	}
+	block := h.block(last)
+	for i := range block {
+		block[i].Or(h.bit(i))
+	}
+	s.n++
+	return len(s.unread) == 0
+}
+
+// lacks reports that no projected record has created the key.
+func (s *existenceFilter) lacks(key []byte) bool { return s.whole.Load() && !s.has(hashKey(key)) }
+
+func (s *existenceFilter) has(h keyHash) bool {
+	for _, layer := range *s.layers.Load() {
+		if h.block(layer).has(h) {
 			return true
 		}
 	}
 	return false
 }
 
-func (s *existenceFilter) add(h uint64) {
-	layers := *s.layers.Load()
-	last := layers[len(layers)-1]
-	if s.n >= len(last)*filterBlockKeys && 2*len(last) <= s.room {
-		last, s.n = make([]filterBlock, 2*len(last)), 0
-		s.room -= len(last)
-		more := append(layers[:len(layers):len(layers)], last)
-		s.layers.Store(&more)
+// has tests every word, because an early exit would be an unpredictable branch.
+func (b *filterBlock) has(h keyHash) bool {
+	var missing uint64
+	for i := range b {
+		missing |= h.bit(i) &^ b[i].Load()
 	}
-	blockOf(last, h).add(h)
-	s.n++
-}
-
-// blockOf goes by the upper half of the hash, bits within the block by the lower.
-func blockOf(layer []filterBlock, h uint64) *filterBlock {
-	return &layer[(h>>32)*uint64(len(layer))>>32]
-}
-
-// bitsOf derives filterBits places of 9 bits from one hash.
-func bitsOf(h uint64) uint64 { return (h & 0xffffffff) * 0x9e3779b97f4a7c15 }
-
-func (b *filterBlock) has(h uint64) bool {
-	for k, x := 0, bitsOf(h); k < filterBits; k, x = k+1, x>>9 {
-		if b[x>>6&7].Load()>>(x&63)&1 == 0 {
-			return false
-		}
-	}
-	return true
-}
-
-func (b *filterBlock) add(h uint64) {
-	for k, x := 0, bitsOf(h); k < filterBits; k, x = k+1, x>>9 {
-		word, bit := &b[x>>6&7], uint64(1)<<(x&63)
-		if was := word.Load(); was&bit == 0 { // nobody else writes
-			word.Store(was | bit)
-		}
-	}
+	return missing == 0
 }
 
 // scan reads a few more of the heads and counts that the store has. The follower
@@ -130,7 +129,7 @@ func (s *existenceFilter) scan(r pebble.Reader) error {
 	ok := it.First()
 	for n := 0; ok && n < filterScanKeys; n++ {
 		if key := it.Key(); key[0] == keyCounts || isListHead(key) {
-			s.mayHave(key)
+			s.insert(hashKey(key))
 		}
 		ok = it.Next()
 	}

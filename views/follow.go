@@ -3,6 +3,7 @@ package views
 import (
 	"encoding/binary"
 	"errors"
+	"math"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -23,8 +24,12 @@ const (
 	bufferedMax = time.Second
 	// scarcePause is how often a follower looks whether the disk has room again.
 	scarcePause = time.Second
-	// yieldRecords are projected before others are let go first: under 100 µs.
-	yieldRecords = 16
+	// yieldRecords is the number of records projected between yields: about 100 µs of work.
+	yieldRecords = 128
+	// fullCheckRecords is the number of records by which a commit may exceed its bounds.
+	fullCheckRecords = 16
+	// endOfJournal is awaited by callers that need no particular record.
+	endOfJournal = math.MaxUint64
 )
 
 // errHistory: the shard has another record where the view ends. The shard was
@@ -44,6 +49,7 @@ type follower struct {
 	// The fields below belong to the follower's goroutine.
 	p             *projector
 	generation    int
+	journal       journalReader
 	rec           shard.Record
 	throttle      throttle
 	bufferedSince time.Time // when the first record came that is not written yet
@@ -55,11 +61,12 @@ type follower struct {
 	published watermark     // guarded by mu
 	verified  bool          // the shard tells the same story up to published; guarded by mu
 	caughtUp  bool          // published has reached begun; guarded by mu
+	wanted    uint64        // lowest sequence awaited since changed was last closed; guarded by mu
 	changed   chan struct{} // closed when the fields above change; guarded by mu
 }
 
 func newFollower(v *Views, shard int, src Source) *follower {
-	return &follower{v: v, shard: shard, src: src, wake: make(chan struct{}, 1), generation: -1,
+	return &follower{v: v, shard: shard, src: src, wake: make(chan struct{}, 1), generation: -1, wanted: endOfJournal,
 		urgent: make(chan struct{}, 1), changed: make(chan struct{}), throttle: throttle{followers: len(v.cfg.Sources)}}
 }
 
@@ -186,6 +193,7 @@ func (f *follower) restart() error {
 		}
 	}
 	f.p = newProjector(f.shard, f.src, f.v.db, mark, len(f.v.followers))
+	f.p.ingester = f.v.newIngester(f.shard)
 	f.exists.Store(f.p.exists)
 	f.generation, f.begun = f.v.generation, f.src.LastSeq()
 	return nil
@@ -200,6 +208,7 @@ func (f *follower) verify() error {
 	if done {
 		return nil
 	}
+	f.journal = journalReader{src: f.src} // buffered records may be from a replaced journal
 	mark := &f.p.mark
 	if mark.seq > 0 {
 		if !f.src.Record(mark.seq, &f.rec) || checkOf(&f.rec) != mark.check {
@@ -228,14 +237,17 @@ func (f *follower) project(last uint64) (more bool, err error) {
 	}
 	whole, alone, until := true, false, time.Now().Add(slice)
 	for n := 0; n < stepRecords && f.p.mark.seq < last; n++ {
+		if n%fullCheckRecords == fullCheckRecords-1 && f.p.full() {
+			break
+		}
 		if n%yieldRecords == yieldRecords-1 {
-			if f.p.full() || f.throttle.busy() && time.Now().After(until) {
+			if f.throttle.busy() && time.Now().After(until) {
 				break
 			}
 			runtime.Gosched()
 		}
 		seq := f.p.mark.seq + 1
-		if !f.src.Record(seq, &f.rec) {
+		if !f.journal.read(seq, &f.rec) {
 			f.v.log.Error("views: a journal record cannot be read", "shard", f.shard, "seq", seq)
 			last = seq - 1
 			break
@@ -264,10 +276,18 @@ func (f *follower) project(last uint64) (more bool, err error) {
 	return !whole || f.p.records > 0 || f.p.mark.seq < last, nil
 }
 
-// due reports that what was projected has to be written: somebody waits, or nothing
-// comes that could be written with it, or there is enough, or it was long ago.
+// due reports whether the projected records should be committed now.
 func (f *follower) due(last uint64) bool {
-	return f.waiting.Load() > 0 || f.p.mark.seq == last && !f.throttle.busy() || f.p.full() || time.Since(f.bufferedSince) >= bufferedMax
+	idle := f.p.mark.seq == last && !f.throttle.busy()
+	return idle || f.releasesWaiter(last) || f.p.full() || time.Since(f.bufferedSince) >= bufferedMax
+}
+
+// releasesWaiter reports whether the projection has reached an awaited record. Committing any
+// earlier would only split a backlog into small, expensive batches.
+func (f *follower) releasesWaiter(last uint64) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.waiting.Load() > 0 && f.p.mark.seq >= min(f.wanted, last)
 }
 
 // publish tells the waiters how far the view is.
@@ -294,6 +314,7 @@ func (f *follower) announce() {
 }
 
 func (f *follower) announceLocked() {
+	f.wanted = endOfJournal // unsatisfied waiters register again
 	close(f.changed)
 	f.changed = make(chan struct{})
 }

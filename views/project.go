@@ -176,10 +176,12 @@ func (p *projector) redeem(rec *shard.Record) error {
 // countedBefore is 1 where a redemption has the place of one that was counted before its order changed. One of the past was
 // for its customer alone.
 func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64, err error) {
-	var before shard.Record
-	switch from := rec.GoesOnFrom(); {
-	case from == (coupon.ID{}):
+	from := rec.GoesOnFrom()
+	if from == (coupon.ID{}) {
 		return 0, 0, nil
+	}
+	var before shard.Record
+	switch {
 	case !p.src.Event(from, &before):
 		return 0, 0, fmt.Errorf("views: redemption %d replaces one that is not in the journal", rec.Seq)
 	case before.IsPast():
@@ -253,11 +255,7 @@ func (p *projector) rollback(rec *shard.Record) error {
 
 func (p *projector) count(s scope, f func(*Counts)) error {
 	p.key = appendCounts(p.key[:0], p.shard, s)
-	c, err := p.counts.edit(p.db, p.key)
-	if err == nil {
-		f(c)
-	}
-	return err
+	return p.counts.update(p.db, p.key, f)
 }
 
 func (p *projector) minute(s scope, stamp int64, f func(*Bucket)) error {

@@ -210,21 +210,3 @@ func (p *projector) newestSale(order scope, sale *shard.Record) error {
 	}
 	return nil
 }
-
-// lengthOf is how many entries a list has. It changes nothing.
-func (p *projector) lengthOf(s scope, c class) (int64, error) {
-	p.key = append(appendList(p.key[:0], p.shard, s, c), partHead)
-	heads := &p.heads
-	if s.isOnce() {
-		heads = &p.once
-	}
-	if row := heads.rows[cacheKeyOf(p.key)]; row != nil {
-		row.referenced = true
-		return row.v.n, nil
-	}
-	h, err := heads.edit(p.db, p.key)
-	if err != nil {
-		return 0, err
-	}
-	return h.n, nil
-}

@@ -120,33 +120,36 @@ func TestCellsKeepWhatIsAskedForAgain(t *testing.T) {
 	}
 }
 
-// Without this the filter says of a list that there is none, and its entries are
-// written over; or it says so of nothing any more, and every record reads.
-func TestSeenForgetsNothingAndStaysSmall(t *testing.T) {
-	const many = 64
-	s := newExistenceFilter(0, many)
+func TestExistenceFilterIsAccurateAndBounded(t *testing.T) {
+	t.Parallel()
+	const followers = 256
+	const blocks = (filterSmallBlocks + filterMediumBlocks + filterLargeBlocks) / followers
+	const capacity = blocks * filterBlockKeys
+	s := newExistenceFilter(0, followers)
 	s.unread = nil
-	keys := 2 * filterBlocks / many * filterBlockKeys
-	key := func(n int) []byte { return binary.BigEndian.AppendUint64([]byte{keyCounts, 0, 0}, uint64(n)) }
-	wrong := 0
-	for n := range keys {
-		if s.mayHave(key(n)) {
-			wrong++
-		}
-		if n == keys/2 && wrong > n/25 {
-			t.Errorf("%d of %d new keys were seen before", wrong, n)
+	hash := func(n int) keyHash {
+		customer := customerScope(1, customerID(uint64(n/2)))
+		return hashKey(append(appendList(nil, 0, customer, class(n%2)), partHead))
+	}
+	falsePositives := 0
+	for n := range 2 * capacity {
+		if !s.insert(hash(n)) && n < capacity {
+			falsePositives++
 		}
 	}
-	for n := range keys {
-		if !s.mayHave(key(n)) {
-			t.Fatalf("key %d was forgotten", n)
+	if falsePositives > capacity/500 {
+		t.Errorf("%d false positives in %d keys", falsePositives, capacity)
+	}
+	for n := range 2 * capacity {
+		if s.insert(hash(n)) {
+			t.Fatalf("key %d was lost", n)
 		}
 	}
-	blocks := 0
+	got := 0
 	for _, layer := range *s.layers.Load() {
-		blocks += len(layer)
+		got += len(layer)
 	}
-	if blocks > filterBlocks/many {
-		t.Errorf("%d blocks, more than the share of %d", blocks, filterBlocks/many)
+	if got != blocks {
+		t.Errorf("%d blocks, want %d", got, blocks)
 	}
 }

@@ -2,6 +2,7 @@ package views
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -121,7 +122,11 @@ func (sn *snapshot) iter(from, until []byte) (*pebble.Iterator, error) {
 // list opens a list of a shard.
 func (sn *snapshot) list(shard int, s scope, c class) (*list, error) {
 	l := &list{r: sn.s, prefix: appendList(nil, shard, s, c)}
-	err := sn.value(append(l.prefix[:len(l.prefix):len(l.prefix)], partHead), &l.head)
+	key := append(slices.Clip(l.prefix), partHead)
+	var err error
+	if !sn.v.followers[shard].exists.Load().lacks(key) {
+		err = sn.value(key, &l.head)
+	}
 	if err == nil {
 		sn.lists = append(sn.lists, l)
 	}

@@ -27,10 +27,10 @@ const (
 	// third more. A memtable begins small and grows: an idle node does not pay.
 	memTableBytes = 8 << 20
 	memTables     = 2
-	// mergeFlushes are merged down together, instead of each by itself; a question
-	// asks that many more filters until then. A large buffer is a flush of its own, of a
-	// megabyte or so. stopFlushes is where writes wait.
-	mergeFlushes = 32
+	// Each flush or ingested table adds a sublevel to L0. Pebble compacts L0 at half of
+	// mergeFlushes sublevels and stalls writes at stopFlushes. A higher threshold rewrites the
+	// level below less often, but a read has more tables to probe.
+	mergeFlushes = 64
 	stopFlushes  = 96
 	// cacheBytes bounds blocks, filters and, because Pebble charges them to its
 	// cache, the memtables: what is left for blocks is 32 MB at the least.
@@ -134,6 +134,10 @@ func (v *Views) pebbleOptions() *pebble.Options {
 			},
 		},
 	}
+	// An ingestion that is queued behind a memtable is recorded in the WAL, which is disabled.
+	o.Experimental.DisableIngestAsFlushable = func() bool { return true }
+	// Row blocks are cheaper to write, and most keys are never read.
+	o.Experimental.EnableColumnarBlocks = func() bool { return false }
 	for i := range o.Levels {
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(filterBitsPerKey)
 		// Keys share their fronts within a block already. What more a compressor

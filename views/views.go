@@ -216,17 +216,17 @@ func (v *Views) Watermark(shard int) (seq uint64, stamp int64) {
 // WaitFor returns when the view covers a shard's record and answers questions, or with the
 // context's error, ErrClosed or ErrNoRoom.
 func (v *Views) WaitFor(ctx context.Context, shard int, seq uint64) error {
-	err := v.followers[shard].wait(ctx, func(f *follower) bool { return f.verified && f.published.seq >= seq })
+	err := v.followers[shard].wait(ctx, seq, func(f *follower) bool { return f.verified && f.published.seq >= seq })
 	for _, f := range v.followers {
 		if err == nil {
-			err = f.wait(ctx, func(f *follower) bool { return f.caughtUp })
+			err = f.wait(ctx, endOfJournal, func(f *follower) bool { return f.caughtUp })
 		}
 	}
 	return err
 }
 
-// wait returns when done, which is called with f.mu held, says so.
-func (f *follower) wait(ctx context.Context, done func(*follower) bool) error {
+// wait requests a commit at seq and blocks until done, called with f.mu held, returns true.
+func (f *follower) wait(ctx context.Context, seq uint64, done func(*follower) bool) error {
 	f.mu.Lock()
 	yes := done(f)
 	f.mu.Unlock()
@@ -242,6 +242,9 @@ func (f *follower) wait(ctx context.Context, done func(*follower) bool) error {
 	for {
 		f.mu.Lock()
 		yes, changed := done(f), f.changed
+		if !yes {
+			f.wanted = min(f.wanted, seq)
+		}
 		f.mu.Unlock()
 		if yes {
 			return nil

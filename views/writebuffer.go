@@ -4,184 +4,200 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/binary"
+	"errors"
+	"math/bits"
 	"runtime"
 	"slices"
 
-	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// writeBuffer is what the next commit writes, encoded, in the order in which it came.
-//
-// Most keys of a view are scattered, and most of their cost is waiting for memory. So the
-// buffer is in one piece, and is sorted once, by words that lie beside each other. A buffer
-// that would fill half a memtable or more is a sorted run for Pebble already: none of its
-// keys looks for a place in a skip list.
+// writeBuffer collects the encoded keys and values of the next commit and sorts them once.
+// It holds no pointers and reuses its memory.
 type writeBuffer struct {
-	data    []byte // of each entry the length of its key, the key, the value
+	data    []byte // pairs, in arrival order
 	entries []entry
+	scratch []entry // for sort
 
-	// begun finds the lists that begin in this buffer: open addressing, at most half
-	// full. A place has 32 bits of the key's hash and a position in entries, from 1 on.
-	begun []uint64
-	lists int
+	prefetched byte // keeps the compiler from removing the loads in prefetch
 }
 
-// entry is a key and its value in data, and the key's first words to sort by.
+// entry locates a pair in data. It repeats the start of the key, so sorting rarely reads data.
 type entry struct {
-	first, second uint64
-	from, until   uint32
+	prefix      [3]uint64
+	from, until uint32
 }
 
-// begunMin is the least size of begun: a power of two, as all are.
-const begunMin = 64
+// pair is a key's length in one byte, the key, and its encoded value.
+type pair []byte
 
-// add writes a value; one with an empty form deletes the key. Of two values of a key
-// the later one stays.
-func (d *writeBuffer) add(key []byte, v value) {
-	from := d.open(key)
+func (p pair) split() (key, value []byte) { return p[1 : 1+p[0]], p[1+p[0]:] }
+
+// add buffers a value. An empty encoding deletes the key, and the last value of a key wins.
+func (d *writeBuffer) add(key []byte, v value) pair {
+	from := d.appendKey(key)
 	d.data = v.appendTo(d.data)
-	d.close(from, key)
+	d.appendEntry(from, key)
+	return d.data[from:]
 }
 
-// set writes the bytes of a value.
-func (d *writeBuffer) set(key, form []byte) {
-	from := d.open(key)
-	d.data = append(d.data, form...)
-	d.close(from, key)
+// set is add for a value that is already encoded.
+func (d *writeBuffer) set(key, encoded []byte) {
+	from := d.appendKey(key)
+	d.data = append(d.data, encoded...)
+	d.appendEntry(from, key)
 }
 
-func (d *writeBuffer) open(key []byte) (from int) {
+func (d *writeBuffer) appendKey(key []byte) (from int) {
 	from = len(d.data)
-	d.data = append(append(d.data, byte(len(key))), key...)
+	d.data = append(append(withRoom(d.data), byte(len(key))), key...)
 	return from
 }
 
-func (d *writeBuffer) close(from int, key []byte) {
-	var words [16]byte
-	copy(words[:], key)
-	d.entries = append(d.entries, entry{binary.BigEndian.Uint64(words[:]), binary.BigEndian.Uint64(words[8:]),
-		uint32(from), uint32(len(d.data))})
+func (d *writeBuffer) appendEntry(from int, key []byte) {
+	var b [24]byte
+	copy(b[:], key)
+	be := binary.BigEndian
+	prefix := [...]uint64{be.Uint64(b[:]), be.Uint64(b[8:]), be.Uint64(b[16:])}
+	d.entries = append(withRoom(d.entries), entry{prefix, uint32(from), uint32(len(d.data))})
 }
 
-// begin writes the head of a list that does not exist yet. Until the commit find
-// returns it.
-func (d *writeBuffer) begin(key []byte, h *head) {
-	d.add(key, h)
-	if d.lists++; 2*d.lists > len(d.begun) {
-		old := d.begun
-		d.begun = make([]uint64, max(begunMin, 2*len(old)))
-		for _, place := range old {
-			if place != 0 {
-				d.note(place)
+// withRoom doubles a nearly full slice. append alone grows a large slice by a quarter at a time,
+// which allocates five times its final size.
+func withRoom[T any](s []T) []T {
+	if cap(s)-len(s) > len(s)/64 {
+		return s
+	}
+	return append(make([]T, 0, 2*cap(s)), s...)
+}
+
+func (d *writeBuffer) reset() { d.data, d.entries = d.data[:0], d.entries[:0] }
+
+func (d *writeBuffer) split(e *entry) (key, value []byte) {
+	return pair(d.data[e.from:e.until]).split()
+}
+
+// commit writes the buffer as one atomic batch and empties it.
+func (d *writeBuffer) commit(db *pebble.DB) error {
+	const batchHeader, entryOverhead = 16, 3
+	b := db.NewBatchWithSize(batchHeader + len(d.data) + len(d.entries)*entryOverhead)
+	err := d.each(func(key, value []byte) error {
+		if len(value) == 0 {
+			return b.Delete(key, nil)
+		}
+		return b.Set(key, value, nil)
+	})
+	if err == nil {
+		err = b.Commit(pebble.NoSync)
+	}
+	d.reset()
+	return errors.Join(err, b.Close())
+}
+
+// each calls write with the last value of every key, in key order.
+func (d *writeBuffer) each(write func(key, value []byte) error) error {
+	d.scratch = slices.Grow(d.scratch, len(d.entries))
+	d.sort(d.entries)
+	for i := range d.entries {
+		yield(i)
+		if i%prefetchKeys == 0 {
+			d.prefetch(d.entries[i:min(i+prefetchKeys+1, len(d.entries))])
+		}
+		key, value := d.split(&d.entries[i])
+		if i+1 < len(d.entries) {
+			if next, _ := d.split(&d.entries[i+1]); bytes.Equal(key, next) {
+				continue
 			}
 		}
-	}
-	d.note(xxhash.Sum64(key)<<32 | uint64(len(d.entries)))
-}
-
-// note puts a list into the first free place from where its hash points.
-func (d *writeBuffer) note(place uint64) {
-	i := place >> 32
-	for d.begun[i&uint64(len(d.begun)-1)] != 0 {
-		i++
-	}
-	d.begun[i&uint64(len(d.begun)-1)] = place
-}
-
-// find is the head of a list that began in this buffer.
-func (d *writeBuffer) find(key []byte) (form []byte, ok bool) {
-	if d.lists == 0 {
-		return nil, false
-	}
-	hash := xxhash.Sum64(key) & (1<<32 - 1)
-	for i := hash; ; i++ {
-		place := d.begun[i&uint64(len(d.begun)-1)]
-		if place == 0 {
-			return nil, false
-		}
-		if place>>32 != hash {
-			continue
-		}
-		if k, v := d.split(&d.entries[uint32(place)-1]); bytes.Equal(k, key) {
-			return v, true
+		if err := write(key, value); err != nil {
+			return err
 		}
 	}
+	return nil
 }
 
-// reset makes d empty and keeps its memory: of begun what the next buffer needs when it
-// is like this one, or half of that.
-func (d *writeBuffer) reset() {
-	if len(d.begun) > max(begunMin, 8*d.lists) {
-		d.begun = d.begun[:len(d.begun)/2]
+const prefetchKeys = 64
+
+// prefetch loads scattered pairs into the CPU cache in one loop, so that the misses overlap.
+func (d *writeBuffer) prefetch(entries []entry) {
+	for i := range entries {
+		d.prefetched += d.data[entries[i].from] + d.data[entries[i].until-1]
 	}
-	clear(d.begun)
-	d.data, d.entries, d.lists = d.data[:0], d.entries[:0], 0
 }
 
-func (d *writeBuffer) split(e *entry) (key, form []byte) {
-	b := d.data[e.from+1 : e.until]
-	n := d.data[e.from]
-	return b[:n], b[n:]
+// radixMin is the length below which a comparison sort is faster than a radix pass.
+const radixMin = 13
+
+// sort is an MSD radix sort that skips the bits common to all entries.
+func (d *writeBuffer) sort(entries []entry) {
+	word, shift, ok := leadingDigit(entries)
+	if !ok {
+		slices.SortFunc(entries, d.compare)
+		return
+	}
+	var offsets [256]uint32
+	for i := range entries {
+		offsets[byte(entries[i].prefix[word]>>shift)]++
+	}
+	total := uint32(0)
+	for digit, count := range &offsets {
+		offsets[digit] = total
+		total += count
+	}
+	unsorted := append(d.scratch, entries...)
+	for i := range unsorted {
+		digit := byte(unsorted[i].prefix[word] >> shift)
+		entries[offsets[digit]] = unsorted[i]
+		offsets[digit]++
+	}
+	if len(entries) > 8*yieldKeys {
+		runtime.Gosched()
+	}
+	from := uint32(0)
+	for _, until := range &offsets {
+		if until-from > 1 {
+			d.sort(entries[from:until])
+		}
+		from = until
+	}
 }
 
+// leadingDigit locates the eight bits that start at the first difference between the prefixes.
+// It returns false if the prefixes are equal or too few for a radix pass.
+func leadingDigit(entries []entry) (word int, shift uint, ok bool) {
+	if len(entries) < radixMin {
+		return 0, 0, false
+	}
+	for word, first := range entries[0].prefix {
+		var differing uint64
+		for i := range entries {
+			differing |= entries[i].prefix[word] ^ first
+		}
+		if differing != 0 {
+			return word, uint(max(bits.Len64(differing)-8, 0)), true
+		}
+	}
+	return 0, 0, false
+}
+
+// compare orders entries by key, then by arrival.
 func (d *writeBuffer) compare(a, b entry) int {
-	if c := cmp.Compare(a.first, b.first); c != 0 {
-		return c
-	}
-	if c := cmp.Compare(a.second, b.second); c != 0 {
-		return c
+	for i := range a.prefix {
+		if a.prefix[i] != b.prefix[i] {
+			return cmp.Compare(a.prefix[i], b.prefix[i])
+		}
 	}
 	ka, _ := d.split(&a)
 	kb, _ := d.split(&b)
 	return cmp.Or(bytes.Compare(ka, kb), cmp.Compare(a.from, b.from))
 }
 
-// entryBytes is what Pebble writes beside the key, its length and the value: the kind
-// and the length of the value, of which few are longer than 127 bytes.
-const entryBytes = 3
+// yieldKeys is the number of keys processed between yields: about 200 µs of work.
+const yieldKeys = 1024
 
-// commit writes everything at once, and makes d empty.
-func (d *writeBuffer) commit(db *pebble.DB) error {
-	slices.SortFunc(d.entries, d.compare)
-	b := db.NewBatchWithSize(len(d.data) + len(d.entries)*entryBytes + 16)
-	if err := d.fill(b); err != nil {
-		return err
-	}
-	if err := b.Commit(pebble.NoSync); err != nil {
-		return err
-	}
-	d.reset()
-	return b.Close()
-}
-
-// yieldKeys are written before others are let go first: under 50 µs.
-const yieldKeys = 64
-
-// yield lets others go first after every yieldKeys of a long loop.
+// yield lets requests run during a long loop over keys.
 func yield(i int) {
 	if i%yieldKeys == yieldKeys-1 {
 		runtime.Gosched()
 	}
-}
-
-func (d *writeBuffer) fill(b *pebble.Batch) (err error) {
-	for i := range d.entries {
-		yield(i)
-		key, form := d.split(&d.entries[i])
-		if i+1 < len(d.entries) {
-			if next, _ := d.split(&d.entries[i+1]); bytes.Equal(key, next) {
-				continue
-			}
-		}
-		if len(form) == 0 {
-			err = b.Delete(key, nil)
-		} else {
-			err = b.Set(key, form, nil)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -24,7 +24,7 @@ func TestWriteBufferWritesTheLatestOfEachKey(t *testing.T) {
 	defer func() { must(t, v.closeStore(db)) }()
 	want := map[string][]byte{string(metaKey()): nil}
 	var d writeBuffer
-	for _, size := range []int{0, 1, 10, 1000, commitKeys, 10} {
+	for _, size := range []int{0, 1, 10, 1000, 2 * ingestKeysMin, 10} {
 		for range size {
 			// Of different lengths, and some with the same first 16 bytes.
 			key := binary.BigEndian.AppendUint32([]byte{keyList, 0, 0}, uint32(c.Intn(1+size/2)))
@@ -60,43 +60,19 @@ func checkStore(t *testing.T, db *pebble.DB, want map[string][]byte) {
 	}
 }
 
-// Without this the second redemption on an order begins its list anew.
-func TestWriteBufferFindsTheListsThatBeginInIt(t *testing.T) {
-	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), Logger: silent{}})
-	must(t, err)
-	defer func() { must(t, db.Close()) }()
-	var d writeBuffer
-	key := func(n int) []byte { return binary.BigEndian.AppendUint32([]byte{keyList}, uint32(n)) }
-	for _, lists := range []int{1, 5000, 3, 100} { // a small one after a large one too
-		for n := range lists {
-			var h head
-			h.add(&run{count: 1, seq: uint64(n + 1), stamp: 5})
-			if _, ok := d.find(key(n)); ok {
-				t.Fatalf("list %d of %d is there before it began", n, lists)
-			}
-			d.begin(key(n), &h)
-		}
-		for n := range lists {
-			var h head
-			form, ok := d.find(key(n))
-			if !ok || h.decode(form) != nil || h.last.seq != uint64(n+1) {
-				t.Fatalf("list %d of %d: %v %x", n, lists, ok, form)
-			}
-		}
-		must(t, d.commit(db))
-	}
-}
-
 // Without this records are in no list until the next come, or a caller waits for a
 // second, or each redemption is written by itself while they are many.
 func TestWhatIsProjectedIsWrittenInTime(t *testing.T) {
-	f := func(what string, rate float64, behind uint64, waiting int64, age time.Duration, want bool) {
+	f := func(what string, rate float64, behind, wanted uint64, age time.Duration, want bool) {
 		t.Helper()
 		v := &Views{cfg: Config{Sources: []Source{nil}}}
 		f := newFollower(v, 0, nil)
 		f.p = newProjector(0, nil, nil, watermark{seq: 10}, 1)
 		f.throttle.rate = rate
-		f.waiting.Store(waiting)
+		if wanted > 0 {
+			f.waiting.Store(1)
+			f.wanted = wanted
+		}
 		f.bufferedSince = time.Now().Add(-age)
 		if got := f.due(10 + behind); got != want {
 			t.Errorf("%s: %v", what, got)
@@ -108,5 +84,7 @@ func TestWhatIsProjectedIsWrittenInTime(t *testing.T) {
 	f("a long backlog", 0, 1, 0, bufferedMax, true)
 	f("busy", 2*busyRate, 0, 0, never, false)
 	f("busy for long", 2*busyRate, 0, 0, bufferedMax, true)
-	f("busy, and somebody waits", 2*busyRate, 1, 1, never, true)
+	f("the awaited record is projected", 2*busyRate, 1, 10, never, true)
+	f("the awaited record is next", 2*busyRate, 1, 11, never, false)
+	f("the awaited record is not in the journal", 2*busyRate, 0, 11, never, true)
 }

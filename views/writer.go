@@ -23,9 +23,12 @@ const (
 	takingsMax = 8 << 10
 )
 
-// commitKeys bound one write: it takes some milliseconds, and 8 MB with what Pebble
-// makes of it.
-const commitKeys = 64 << 10
+const (
+	// commitKeys bounds one commit, at about 16 MB of buffers.
+	commitKeys = 120 << 10
+	// nurseryKeys is the size of a nursery generation, about 9 MB.
+	nurseryKeys = 128 << 10
+)
 
 // anyCache is a cache of any type of value.
 type anyCache interface {
@@ -42,13 +45,14 @@ type projector struct {
 	db    *pebble.DB
 	mark  watermark // of the newest record that was projected
 
-	buffer  writeBuffer
-	records int       // projected since the last commit
-	written watermark // of that commit
-	keysMax int       // of one commit
+	buffer   writeBuffer
+	ingester *ingester // nil: every commit is a batch
+	records  int       // projected since the last commit
+	written  watermark // of that commit
+	keysMax  int       // of one commit
 
-	heads, once cache[head, *head]
-	counts      cache[Counts, *Counts]
+	heads, once scopeCache[head, *head]
+	counts      scopeCache[Counts, *Counts]
 	minutes     cache[Bucket, *Bucket]
 	blocks      cache[block, *block]
 	sums        cache[sum, *sum]
@@ -57,20 +61,18 @@ type projector struct {
 	returned    cache[returned, *returned]
 	takings     cache[Takings, *Takings]
 	exists      *existenceFilter
+	nursery     nursery
 	all         []anyCache
 
 	key    []byte // scratch
 	scopes []scope
-	lone   head
 	card   shard.Look
 }
 
 // newProjector remembers its share of what the followers together may.
 func newProjector(shard int, src Source, db *pebble.DB, mark watermark, followers int) *projector {
 	p := &projector{shard: shard, src: src, db: db, mark: mark, written: mark, keysMax: commitKeys / followers,
-		heads:   newCache[head](headsMax / followers),
-		once:    newCache[head](onceMax / followers),
-		counts:  newCache[Counts](countsMax / followers),
+		nursery: nursery{size: nurseryKeys / followers},
 		minutes: newCache[Bucket](minutesMax / followers),
 		blocks:  newCache[block](blocksMax / followers),
 		sums:    newCache[sum](sumsMax / followers),
@@ -81,8 +83,9 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 		returned: newCache[returned](backMax / followers),
 		takings:  newCache[Takings](takingsMax / followers),
 	}
-	p.once.exists, p.heads.exists, p.counts.exists = p.exists, p.exists, p.exists
-	p.once.buffer = &p.buffer
+	p.heads = newScopeCache[head](p, headsMax/followers)
+	p.once = newScopeCache[head](p, onceMax/followers)
+	p.counts = newScopeCache[Counts](p, countsMax/followers)
 	p.all = []anyCache{&p.heads, &p.once, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings}
 	return p
 }
@@ -98,8 +101,8 @@ func (p *projector) full() bool {
 	return keys >= p.keysMax
 }
 
-// commit writes everything and the watermark. Nothing is synced: what a crash
-// takes is read again.
+// commit atomically writes all changes and the watermark. A crash may lose the newest commits,
+// whose records are then projected again.
 func (p *projector) commit() error {
 	for _, c := range p.all {
 		c.flush(&p.buffer)
@@ -108,40 +111,43 @@ func (p *projector) commit() error {
 		p.buffer.add(watermarkKey(p.shard), &p.mark)
 	}
 	p.records, p.written = 0, p.mark
+	p.nursery.committed()
+	if p.ingester != nil {
+		return p.ingester.commit(p.db, &p.buffer)
+	}
 	return p.buffer.commit(p.db)
 }
 
-// headOf is the head of a list, for change.
-func (p *projector) headOf(s scope, c class) (*head, error) {
+// locateHead returns the cache and the key of a list's head. The key aliases p.key.
+func (p *projector) locateHead(s scope, c class) (*scopeCache[head, *head], []byte) {
 	p.key = append(appendList(p.key[:0], p.shard, s, c), partHead)
 	if s.isOnce() {
-		return p.once.edit(p.db, p.key)
+		return &p.once, p.key
 	}
-	return p.heads.edit(p.db, p.key)
+	return &p.heads, p.key
 }
 
-// append adds a run at the end of a list and returns its first position. Of most
-// codes and orders it is the only one ever: it is written, and not remembered.
+// headOf returns the head of a list for modification.
+func (p *projector) headOf(s scope, c class) (*head, error) {
+	heads, key := p.locateHead(s, c)
+	return heads.edit(p.db, key)
+}
+
+// append adds a run to the end of a list and returns its first position.
 func (p *projector) append(s scope, c class, r run) (int64, error) {
-	if s.isOnce() {
-		p.key = append(appendList(p.key[:0], p.shard, s, c), partHead)
-		if h := p.once.remembered(p.key); h != nil {
-			h.add(&r)
-			return r.start, nil
-		}
-		if !p.exists.mayHave(p.key) {
-			p.lone.reset()
-			p.lone.add(&r)
-			p.buffer.begin(p.key, &p.lone)
-			return r.start, nil
-		}
+	heads, key := p.locateHead(s, c)
+	err := heads.update(p.db, key, func(h *head) { h.add(&r) })
+	return r.start, err
+}
+
+// lengthOf returns the number of entries in a list.
+func (p *projector) lengthOf(s scope, c class) (int64, error) {
+	heads, key := p.locateHead(s, c)
+	if p.exists.lacks(key) {
+		return 0, nil
 	}
-	h, err := p.headOf(s, c)
-	if err != nil {
-		return 0, err
-	}
-	h.add(&r)
-	return r.start, nil
+	h, err := heads.edit(p.db, key)
+	return h.n, err
 }
 
 // markSeq marks offset within the run that a record left in a list. It reports
