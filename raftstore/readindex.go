@@ -199,14 +199,14 @@ func (r *readIndexer) majority(ctx context.Context, voters []raft.ServerID, self
 	if yes > all/2 {
 		return true
 	}
-	ctx, cancel := context.WithCancel(ctx)
+	probing, cancel := context.WithCancel(ctx)
 	defer cancel()
 	answers := make(chan bool, len(voters))
 	for _, v := range voters {
 		r.rounds.Add(1)
 		go func() {
 			defer r.rounds.Done()
-			answers <- r.view.probe(ctx, v, term)
+			answers <- r.view.probe(probing, v, term)
 		}()
 	}
 	for range voters {
@@ -243,6 +243,9 @@ func (v raftView) appliedTerm() uint64 { return v.prog.term.Load() }
 
 // others reads the latest configuration, committed or not: raft counts by it too.
 func (v raftView) others() (voters []raft.ServerID, self bool) {
+	if v.peers == nil {
+		return nil, true // without a network a node can lead only as the sole voter
+	}
 	for _, s := range v.raft.GetConfiguration().Configuration().Servers {
 		switch {
 		case s.Suffrage != raft.Voter:
