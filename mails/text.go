@@ -28,6 +28,8 @@ const (
 	WebhookRefused = "webhook_refused"
 	// SourceStopped goes to them when commands wait in a queue until somebody does something.
 	SourceStopped = "source_stopped"
+	// SinkFailing notifies owners and admins that a queue or database is not receiving events.
+	SinkFailing = "sink_failing"
 	// RequestWaits goes to who can decide a request, and RequestAnswered to who has asked.
 	RequestWaits    = "request_waits"
 	RequestAnswered = "request_answered"
@@ -103,6 +105,10 @@ var accessKinds = [...]Kind{
 	{Name: WebhookRefused, Fields: []string{Shop, "address", "error", fieldLink}, Need: "address", In: map[string]Text{
 		English: {"{shop}: webhook deliveries are failing", "Hello,\n\nSome deliveries to a webhook for {shop} are failing:\n\n{address}\n\nLast response: {error}\n\nEach event is retried for three days. If the backlog grows too large, the oldest events are dropped sooner. Recent deliveries: {link}\n"},
 		"de":    {"{shop}: Webhook-Zustellungen schlagen fehl", "Guten Tag,\n\neinige Zustellungen an einen Webhook von {shop} schlagen fehl:\n\n{address}\n\nLetzte Antwort: {error}\n\nDie Zustellung wird drei Tage lang wiederholt. Bei großem Rückstau werden die ältesten Ereignisse früher verworfen. Letzte Zustellungen: {link}\n"},
+	}},
+	{Name: SinkFailing, Fields: []string{Shop, "address", "error", fieldLink}, Need: "address", In: map[string]Text{
+		English: {"{shop}: event delivery is failing", "Hello,\n\n{shop} cannot deliver events to this queue or database:\n\n{address}\n\nReason: {error}\n\nThe events will be delivered once the problem is fixed: {link}\n"},
+		"de":    {"{shop}: Ereignisse werden nicht zugestellt", "Guten Tag,\n\n{shop} kann keine Ereignisse an diese Queue oder Datenbank zustellen:\n\n{address}\n\nGrund: {error}\n\nDie Ereignisse werden zugestellt, sobald das Problem behoben ist: {link}\n"},
 	}},
 	{Name: SourceStopped, Fields: []string{Shop, "address", "error", fieldLink}, Need: "address", In: map[string]Text{
 		English: {"{shop}: queue processing has stopped", "Hello,\n\n{shop} has stopped processing commands from this queue:\n\n{address}\n\nReason: {error}\n\nThe commands remain in the queue and will be processed once the problem is fixed: {link}\n"},

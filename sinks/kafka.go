@@ -130,18 +130,45 @@ func (k *kafkaSink) Publish(ctx context.Context, m *Message) error {
 	return k.why(err)
 }
 
-// produce waits no longer than ctx. The library does, to learn what became of the record.
+// PublishBatch pipelines a batch; the package documentation has its contract. The client keeps
+// producing after a record fails, so this requires mayReorder.
+func (k *kafkaSink) PublishBatch(ctx context.Context, batch []*Message, confirmed []bool, mayReorder bool) error {
+	if !mayReorder {
+		return nil
+	}
+	results := make([]<-chan error, len(batch))
+	for i, m := range batch {
+		results[i] = k.send(ctx, m)
+	}
+	for i, result := range results {
+		select {
+		case err := <-result:
+			confirmed[i] = err == nil
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+// produce returns when ctx ends, although the client keeps waiting for the record's outcome.
 func (k *kafkaSink) produce(ctx context.Context, m *Message) error {
-	done := make(chan error, 1)
-	k.client.Produce(ctx, &kgo.Record{Topic: k.topic, Key: []byte(m.Key), Value: m.Body, Timestamp: m.At,
-		Headers: []kgo.RecordHeader{{Key: "id", Value: []byte(m.ID)}, {Key: "type", Value: []byte(m.Type)}}},
-		func(_ *kgo.Record, err error) { done <- err })
 	select {
-	case err := <-done:
+	case err := <-k.send(ctx, m):
 		return err
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+// send lets the client timestamp the record. With the event's own time, a broker could reject a
+// delayed or replayed record, or expire it on arrival.
+func (k *kafkaSink) send(ctx context.Context, m *Message) <-chan error {
+	done := make(chan error, 1)
+	k.client.Produce(ctx, &kgo.Record{Topic: k.topic, Key: []byte(m.Key), Value: m.Body,
+		Headers: []kgo.RecordHeader{{Key: "id", Value: []byte(m.ID)}, {Key: "type", Value: []byte(m.Type)}}},
+		func(_ *kgo.Record, err error) { done <- err })
+	return done
 }
 
 func (k *kafkaSink) Close() { k.client.Close() }

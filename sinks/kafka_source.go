@@ -26,6 +26,7 @@ type kafkaSource struct {
 	next   map[int32]int64 // for each partition, the offset behind what has come
 	reads  map[int32]bool  // the partitions that are read
 	looked time.Time       // when partitions were counted
+	ends   map[int32]int64 // the high watermark of each partition at its last fetch
 	gaps
 }
 
@@ -40,7 +41,7 @@ func readKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer
 		return nil, err
 	}
 	defer first.Close()
-	k := &kafkaSource{topic: s.Subject, at: s.Address, next: map[int32]int64{}, reads: map[int32]bool{}}
+	k := &kafkaSource{topic: s.Subject, at: s.Address, next: map[int32]int64{}, ends: map[int32]int64{}, reads: map[int32]bool{}}
 	partitions, err := k.partitions(ctx, first)
 	if err != nil {
 		return nil, err
@@ -123,7 +124,13 @@ func (k *kafkaSource) Receive(ctx context.Context, most int) (all []Received, er
 			return nil, failed.Err
 		}
 	}
+	if got.NumRecords() == 0 {
+		clear(k.ends) // any remaining offsets are not readable records, such as transaction markers
+	}
 	got.EachPartition(func(p kgo.FetchTopicPartition) {
+		if len(p.Records) > 0 {
+			k.ends[p.Partition] = p.HighWatermark
+		}
 		// Compaction and transactions skip offsets too, but only retention moves the log start.
 		if next := k.next[p.Partition]; next > 0 && len(p.Records) > 0 {
 			k.addGap(fmt.Sprintf("partition %d, offsets", p.Partition), next, min(p.LogStartOffset, p.Records[0].Offset))
@@ -140,6 +147,14 @@ func (k *kafkaSource) Receive(ctx context.Context, most int) (all []Received, er
 		all = append(all, out)
 	})
 	return all, ctx.Err()
+}
+
+// Backlog counts the unread offsets of the partitions fetched so far. It is an optional method of Source.
+func (k *kafkaSource) Backlog(context.Context) (unread int64, err error) {
+	for partition, end := range k.ends {
+		unread += max(0, end-k.next[partition])
+	}
+	return unread, nil
 }
 
 // findMore adds partitions that the topic has got since.

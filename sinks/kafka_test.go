@@ -64,7 +64,8 @@ func TestKafkaKeepsTheOrderOfAKey(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer q.Close()
-	at := time.UnixMilli(1_790_000_000_123)
+	started := time.Now().Truncate(time.Millisecond)
+	at := started.Add(-time.Hour)
 	const keys, many = 20, 10
 	var going sync.WaitGroup
 	for k := range keys {
@@ -83,7 +84,7 @@ func TestKafkaKeepsTheOrderOfAKey(t *testing.T) {
 		key := string(r.Key)
 		want := []kgo.RecordHeader{{Key: "id", Value: fmt.Append(nil, "ev_", next[key])}, {Key: "type", Value: []byte("voucher.created")}}
 		if !slices.EqualFunc(r.Headers, want, func(a, b kgo.RecordHeader) bool { return a.Key == b.Key && string(a.Value) == string(b.Value) }) ||
-			next[key] > 0 && partition[key] != r.Partition || !r.Timestamp.Equal(at) || string(r.Value) != "{}" {
+			next[key] > 0 && partition[key] != r.Partition || r.Timestamp.Before(started) || string(r.Value) != "{}" {
 			t.Fatalf("%+v, want %s of %s", r, want, key)
 		}
 		next[key]++
@@ -165,7 +166,10 @@ func TestKafkaSaysThatThePasswordIsWrong(t *testing.T) {
 
 // SK3: without it a server of the queue sends Scrip to any of its neighbours.
 func TestKafkaNamesNoServerWhereEventsMayNotGo(t *testing.T) {
-	address := newKafka(t, kfake.NumBrokers(3))
+	cluster, address := newKafkaCluster(t, kfake.NumBrokers(3))
+	for partition := range int32(4) { // leaders are random, and could all be the first broker
+		must(t, cluster.MoveTopicPartition("scrip", partition, partition%3))
+	}
 	first, _, _ := strings.Cut(strings.TrimPrefix(address, "kafka://"), ",")
 	var mu sync.Mutex
 	others := 0

@@ -21,6 +21,9 @@ type natsSink struct {
 	subject string
 	// noLookup is set once the server has not answered a lookup, usually for lack of permission.
 	noLookup atomic.Bool
+	// noStreamInfo is set once the server has denied a request for a stream's configuration.
+	noStreamInfo bool
+	closed       chan nats.Status
 }
 
 // connectMax bounds the time until a queue has answered.
@@ -31,7 +34,7 @@ func openNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer)
 	if err != nil {
 		return nil, err
 	}
-	return &natsSink{conn: conn, js: js, subject: s.Subject}, nil
+	return &natsSink{conn: conn, js: js, subject: s.Subject, closed: conn.StatusChanged(nats.CLOSED)}, nil
 }
 
 func connectNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (*nats.Conn, jetstream.JetStream, error) {
@@ -67,6 +70,14 @@ func (d dialing) Dial(network, address string) (net.Conn, error) {
 }
 
 func (n *natsSink) Publish(ctx context.Context, m *Message) error {
+	_, err := n.publish(ctx, m)
+	return err
+}
+
+// qualifiedID is a deduplication ID that no sink with another subject uses.
+func (n *natsSink) qualifiedID(m *Message) string { return m.ID + "@" + n.subject }
+
+func (n *natsSink) publish(ctx context.Context, m *Message) (*jetstream.PubAck, error) {
 	subject := n.subject + "." + m.Type
 	ack, err := n.js.Publish(ctx, subject, m.Body, jetstream.WithMsgID(m.ID))
 	// JetStream deduplicates IDs across all subjects of a stream, so the original may be another
@@ -74,17 +85,17 @@ func (n *natsSink) Publish(ctx context.Context, m *Message) error {
 	if err == nil && ack.Duplicate {
 		original, known := n.subjectOf(ctx, ack)
 		if known && original != subject || !known && m.Shared {
-			_, err = n.js.Publish(ctx, subject, m.Body, jetstream.WithMsgID(m.ID+"@"+n.subject))
+			_, err = n.js.Publish(ctx, subject, m.Body, jetstream.WithMsgID(n.qualifiedID(m)))
 		}
 	}
 	var api *jetstream.APIError
 	switch {
 	case errors.Is(err, jetstream.ErrNoStreamResponse):
-		return fmt.Errorf("no stream captures %s: create one for %s.>", subject, n.subject)
+		return nil, fmt.Errorf("no stream captures %s: create one for %s.>", subject, n.subject)
 	case errors.Is(err, nats.ErrMaxPayload), errors.As(err, &api) && api.ErrorCode == messageTooLarge:
-		return &Refusal{fmt.Sprintf("%d bytes exceeds the queue's message size limit", len(m.Body))}
+		return nil, &Refusal{fmt.Sprintf("%d bytes exceeds the queue's message size limit", len(m.Body))}
 	}
-	return withDenial(n.conn, err)
+	return ack, withDenial(n.conn, err)
 }
 
 // natsLookupTimeout limits subjectOf. The server does not reply to a request that it denies.

@@ -23,6 +23,7 @@ type natsSource struct {
 	stream   string          // its name, and when it was made: sequences begin anew with another one
 	open     []jetstream.Msg // that are not done with
 	newest   uint64          // what the consumer has counted up to the newest message that has come
+	unread   uint64          // messages after the newest received
 
 	gaps
 	// contiguous is set if the stream keeps acknowledged messages and has no other subjects, so
@@ -100,6 +101,7 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 }
 
 func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err error) {
+	n.unread = 0
 	size, largest := 0, int(max(n.conn.MaxPayload(), 1))
 	take := func(m jetstream.Msg) error {
 		at, err := m.Metadata()
@@ -112,7 +114,7 @@ func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err
 		if n.contiguous && n.expected != 0 {
 			n.addGap("sequences", int64(n.expected), int64(at.Sequence.Stream))
 		}
-		n.expected = at.Sequence.Stream + 1
+		n.expected, n.unread = at.Sequence.Stream+1, at.NumPending
 		n.newest, n.open = at.Sequence.Consumer, append(n.open, m)
 		all = append(all, Received{ID: m.Headers().Get(jetstream.MsgIDHeader), Place: n.stream + strconv.FormatUint(at.Sequence.Stream, 10), Body: m.Data()})
 		size += len(m.Data())
@@ -148,6 +150,9 @@ func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err
 	err = take(m)
 	return all, errors.Join(err, ctx.Err())
 }
+
+// Backlog counts the messages after the last Receive. It is an optional method of Source.
+func (n *natsSource) Backlog(context.Context) (int64, error) { return int64(n.unread), nil }
 
 func (n *natsSource) Done(ctx context.Context) (place string, err error) {
 	if len(n.open) == 0 {

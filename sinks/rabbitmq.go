@@ -21,6 +21,7 @@ type rabbitSink struct {
 	socket   net.Conn
 	exchange string
 	channels chan *rabbitChannel // those that nobody uses; nil is one that has to be opened
+	batch    *rabbitChannel      // used by PublishBatch
 	paused   context.Context     // ends when the server takes no messages, and says why
 }
 
@@ -72,7 +73,7 @@ func openRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 	}
 	paused, pause := context.WithCancelCause(context.Background())
 	r := &rabbitSink{conn: conn, socket: socket, exchange: s.Subject, paused: paused,
-		channels: make(chan *rabbitChannel, min(rabbitChannels, int(conn.Config.ChannelMax)))}
+		channels: make(chan *rabbitChannel, max(1, min(rabbitChannels, int(conn.Config.ChannelMax)-1)))} // one is left for batches
 	for range cap(r.channels) {
 		r.channels <- nil
 	}
@@ -83,7 +84,7 @@ func openRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 				pause(fmt.Errorf("the broker is blocking messages: %s", b.Reason))
 			}
 		}
-		pause(nil)
+		pause(amqp.ErrClosed)
 	}()
 	return r, nil
 }
@@ -97,7 +98,7 @@ func (r *rabbitSink) Publish(ctx context.Context, m *Message) error {
 	}
 	var err error
 	if ch == nil {
-		ch, err = r.channel(ctx)
+		ch, err = r.channel(ctx, 1)
 	}
 	if err == nil {
 		ch, err = r.publish(ctx, ch, m)
@@ -109,8 +110,7 @@ func (r *rabbitSink) Publish(ctx context.Context, m *Message) error {
 // publish returns the channel if it can be used again.
 func (r *rabbitSink) publish(ctx context.Context, ch *rabbitChannel, m *Message) (*rabbitChannel, error) {
 	stop := context.AfterFunc(ctx, r.cut)
-	answer, err := ch.PublishWithDeferredConfirm(r.exchange, m.Type, true, false, amqp.Publishing{
-		MessageId: m.ID, Type: m.Type, Timestamp: m.At, Body: m.Body, ContentType: "application/json", DeliveryMode: amqp.Persistent})
+	answer, err := r.send(ch, m)
 	stop()
 	if err != nil {
 		return nil, err
@@ -140,6 +140,11 @@ func (r *rabbitSink) publish(ctx context.Context, ch *rabbitChannel, m *Message)
 	}
 }
 
+func (r *rabbitSink) send(ch *rabbitChannel, m *Message) (*amqp.DeferredConfirmation, error) {
+	return ch.PublishWithDeferredConfirm(r.exchange, m.Type, true, false, amqp.Publishing{
+		MessageId: m.ID, Type: m.Type, Timestamp: m.At, Body: m.Body, ContentType: "application/json", DeliveryMode: amqp.Persistent})
+}
+
 // why says what a closed channel means for the message that was on it.
 func (r *rabbitSink) why(reason *amqp.Error, m *Message) error {
 	switch {
@@ -154,7 +159,7 @@ func (r *rabbitSink) why(reason *amqp.Error, m *Message) error {
 }
 
 // channel opens one on which the server confirms what it gets.
-func (r *rabbitSink) channel(ctx context.Context) (*rabbitChannel, error) {
+func (r *rabbitSink) channel(ctx context.Context, inFlight int) (*rabbitChannel, error) {
 	defer context.AfterFunc(ctx, r.cut)()
 	ch, err := r.conn.Channel()
 	if err != nil {
@@ -163,8 +168,8 @@ func (r *rabbitSink) channel(ctx context.Context) (*rabbitChannel, error) {
 	if err := ch.Confirm(false); err != nil {
 		return nil, err
 	}
-	// One answer fits into each: the library waits for whoever reads them.
-	return &rabbitChannel{ch, ch.NotifyReturn(make(chan amqp.Return, 1)), ch.NotifyClose(make(chan *amqp.Error, 1))}, nil
+	// The library blocks on a full listener, so there is room to return every message in flight.
+	return &rabbitChannel{ch, ch.NotifyReturn(make(chan amqp.Return, inFlight)), ch.NotifyClose(make(chan *amqp.Error, 1))}, nil
 }
 
 // cut ends what waits for a server that reads nothing. The library does not know the context.

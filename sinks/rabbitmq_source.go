@@ -27,6 +27,9 @@ type rabbitSource struct {
 	stream string // what the places of a stream begin with
 	place  string // of a stream: behind which it goes on
 
+	unread  int64 // the cached result of Backlog
+	counted time.Time
+
 	gaps
 	// expected is the offset after the stored position, until the first message arrives. Later
 	// offsets are not checked, because the broker's own entries use offsets too.
@@ -188,6 +191,23 @@ func (r *rabbitSource) take(m *amqp.Delivery) Received {
 	r.newest = m.DeliveryTag
 	r.place = r.placeOf(m)
 	return Received{ID: m.MessageId, Body: m.Body, Place: r.place}
+}
+
+// Backlog counts the queue's undelivered messages, at most once a second. It is zero for a stream,
+// whose length includes messages already read. It is an optional method of Source.
+func (r *rabbitSource) Backlog(ctx context.Context) (int64, error) {
+	if r.place != "" || r.newest == 0 { // a stream, or nothing was received
+		return 0, nil
+	}
+	if time.Since(r.counted) < time.Second {
+		return r.unread, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, connectMax)
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { _ = r.socket.Close() })()
+	q, err := r.ch.QueueDeclarePassive(r.queue, true, false, false, false, nil)
+	r.unread, r.counted = int64(q.Messages), time.Now()
+	return r.unread, err
 }
 
 func (r *rabbitSource) why() error {

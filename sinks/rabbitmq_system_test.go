@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -95,6 +96,9 @@ func TestSystemRabbitMQ(t *testing.T) {
 	ok(publish("ev_1", "order.created", ""))
 	fails(publish("ev_2", "order.created", ""), "exchange is full")
 
+	checkRabbitBatches(t, q, server)
+	checkRabbitBacklog(t, q, to)
+
 	s.Call("rabbit_disk_monitor set_disk_free_limit [1000000000000000000]")
 	await.Until(t, "the alarm has reached the connection", func() bool { // until then the server rightly takes messages
 		err = publish("ev_3", "voucher.created", "")
@@ -115,4 +119,45 @@ func TestSystemRabbitMQ(t *testing.T) {
 	s.Begin()
 	_, err = Open(t.Context(), to, anywhere)
 	fails(err, "nowhere")
+}
+
+// checkRabbitBatches needs an empty queue for voucher events and a full one for order events.
+func checkRabbitBatches(t *testing.T, sink Sink, ch *amqp.Channel) {
+	for _, tc := range []struct {
+		name       string
+		mayReorder bool
+		second     Message
+		want       []string
+	}{
+		{"default", false, Message{Type: "voucher.created"}, nil},
+		{"oversized", true, Message{Type: "voucher.created", Body: make([]byte, 2000)}, []string{"0"}},
+		{"unroutable", true, Message{Type: "unbound"}, []string{"0", "2"}},
+		{"full queue", true, Message{Type: "order.created"}, []string{"0", "2"}},
+		{"accepted", true, Message{Type: "voucher.created"}, []string{"0", "1", "2"}},
+	} {
+		batch := hotBatch(3)
+		batch[1].Type, batch[1].Body = tc.second.Type, tc.second.Body
+		confirmed := publishBatch(t, sink, batch, tc.mayReorder)
+		var stored []string
+		await.Until(t, tc.name, func() bool {
+			m, ok, err := ch.Get("warehouse", true)
+			must(t, err)
+			if ok {
+				stored = append(stored, m.MessageId)
+			}
+			return !ok && len(stored) >= len(tc.want)
+		})
+		// An oversized message closes the channel, which can drop earlier confirmations.
+		dropped := tc.name == "oversized" && len(confirmed) == 0
+		if !slices.Equal(stored, tc.want) || !dropped && !slices.Equal(confirmed, tc.want) {
+			t.Errorf("%s: stored %q, confirmed %q, want %q", tc.name, stored, confirmed, tc.want)
+		}
+	}
+}
+
+func checkRabbitBacklog(t *testing.T, sink Sink, to *Settings) {
+	publishBatch(t, sink, hotBatch(rabbitAhead+5), true)
+	in := reads(t, &Settings{Address: to.Address, Subject: "warehouse"}, "")
+	defer in.Close()
+	wantBacklog(t, in, rabbitAhead, 5)
 }

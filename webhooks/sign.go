@@ -34,6 +34,9 @@ func Body(event any) ([]byte, error) {
 		return nil, err
 	}
 	text := bytes.TrimSuffix(b.Bytes(), []byte("\n"))
+	if !bytes.Contains(text, []byte(`\u202`)) {
+		return text, nil
+	}
 	// encoding/json escapes two characters all the same. A backslash is followed by one character at least.
 	out := text[:0]
 	for len(text) > 0 {

@@ -12,6 +12,8 @@ type Sink struct {
 	CampaignIDs []string `json:"campaign_ids,omitempty"`
 	Active      bool     `json:"active"`
 	Past        bool     `json:"past,omitempty"` // as in Webhook
+	// Pipeline allows pipelined publishing even where a rejected event can be overtaken.
+	Pipeline bool `json:"pipeline,omitempty"`
 	// Sent counts the messages that the queue has taken, and SentUntil is when the newest of them happened.
 	Sent      int64 `json:"sent"`
 	SentUntil Time  `json:"sent_until,omitzero"`
@@ -45,6 +47,7 @@ type SinkPut struct {
 	CampaignIDs []string    `json:"campaign_ids,omitzero" max:"100"`
 	Active      Opt[bool]   `json:"active,omitzero"`
 	Past        Opt[bool]   `json:"past,omitzero"`
+	Pipeline    Opt[bool]   `json:"pipeline,omitzero"`
 }
 
 // SinkReplay sends what has happened once more.

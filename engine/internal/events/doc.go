@@ -6,7 +6,7 @@
 //     webhooks_line.go.
 //   - E3 No redemption waits for a receiver.
 //   - E4 A queue gets each event at least once, those of one code in their order. One that it will never take is noted, and
-//     holds up no other.
+//     holds up no other. With the pipeline setting, a rejected event can be overtaken.
 //   - E5 Tables have each thing as it is now, soon after it has changed. Their place is written with their rows.
 //   - E6 A message of a source is carried out once, for good, and the queue is told when that is durable.
 //
@@ -29,7 +29,9 @@
 // Queues and tables (sinks):
 //
 //	sinks.go             makes and changes sinks; sends old events again
-//	sinks_line.go        publishes events to a queue: in which order, and what happens to a refused one
+//	sinks_line.go        reads events in batches, and records failures
+//	sinks_publish.go     sends a batch: pipelining and ordering
+//	lag.go               lag metrics of sinks, webhooks and sources
 //	sinks_state.go       how far a sink has come, and what was refused
 //	tables.go            writes tables of a database
 //	tables_touched.go    what has changed and is written anew

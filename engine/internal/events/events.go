@@ -33,6 +33,7 @@ type Events struct {
 	webhookQueue webhookQueue
 	sinks        sinkQueue
 	sources      sourceQueue
+	lag          lagGauges
 	serving      serving
 	listeners    listeners
 }
@@ -50,5 +51,6 @@ func New(c *core.Core, n *node.Node, o *offers.Offers, to WebhookSender) *Events
 		ActsAs: func(uint32, string) (core.Caller, bool) { return core.Caller{}, false }}
 	e.webhookQueue.total, e.webhookQueue.sender = newWebhooksTotal(c.Registerer), to
 	e.sinks.total, e.sources.total = newSinksTotal(c.Registerer), newSourcesTotal(c.Registerer)
+	e.lag = newLagGauges(c.Registerer)
 	return e
 }

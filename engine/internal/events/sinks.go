@@ -34,6 +34,7 @@ type sinkBody struct {
 	Campaigns []string `json:"campaigns,omitempty"`
 	Active    bool     `json:"active"`
 	Past      bool     `json:"past,omitempty"`
+	Pipeline  bool     `json:"pipeline,omitempty"` // needs format 4
 	// From is behind which event it begins.
 	From   string      `json:"from"`
 	Replay *sinkReplay `json:"replay,omitempty"`
@@ -190,6 +191,12 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 			return core.Field(c, wire.KeyInvalidPayload, "campaign_ids", fmt.Sprintf("contains the unknown campaign ID %q", id))
 		}
 	}
+	if req.Pipeline.Or(false) {
+		if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+			return core.Replication(c, err)
+		}
+	}
+	body.Pipeline = req.Pipeline.Or(body.Pipeline)
 	body.Past, body.Active = req.Past.Or(body.Past), req.Active.Or(body.Active)
 	if body.From != "" {
 		return nil
@@ -218,6 +225,7 @@ func (e *Events) renderSink(d *catalog.Document) *wire.Sink {
 	}
 	out.Name, out.Address, out.User, out.Subject = body.Name, body.Address, body.User, body.Subject
 	out.Events, out.CampaignIDs, out.Active, out.Past = body.Events, body.Campaigns, body.Active, body.Past
+	out.Pipeline = body.Pipeline
 	state := e.sinkState(d, body)
 	out.Sent, out.SentUntil = state.Sent, wire.Time(state.Until)
 	if state.Failing != 0 && body.Active {

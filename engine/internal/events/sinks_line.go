@@ -3,10 +3,7 @@ package events
 import (
 	"cmp"
 	"context"
-	"errors"
-	"hash/fnv"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -14,22 +11,22 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The leader of the catalog publishes the events of each sink in batches. Those of one code go one after the other, each
-// when the one before it has arrived; those of different codes go beside each other. The next batch waits for the last one.
+// The catalog leader reads the events of each sink in batches, and moves the sink's position once a
+// whole batch is confirmed. sinks_publish.go sends a batch.
 
 const (
 	// sinkBatch is how many events are published before the place is moved, and sent again after a crash.
 	sinkBatch = 1024
-	// sinkLanes is how many are on their way at once: RabbitMQ writes many messages to its disk together, and keeps each
-	// waiting for that.
-	sinkLanes = 128
 	// sinkAnswer is how long a queue may take for one.
 	sinkAnswer = 20 * time.Second
+	// sinkNotifyAfter is how long a sink fails before admins are emailed.
+	sinkNotifyAfter = 15 * time.Minute
 	// sinkNoted is how long a place need not be written down.
 	sinkNoted = 2 * time.Second
 )
@@ -65,7 +62,7 @@ type sinkLine struct {
 	at    offers.EventCursor
 	to    sinks.Sink // nil while there is no connection
 	// rest are events before at that have not arrived, and until is when the newest of them happened.
-	rest  []wire.Event
+	rest  []*sinks.Message
 	until int64
 
 	changed bool // since the state was written
@@ -135,10 +132,9 @@ func (l *sinkLine) step(ctx context.Context) (more bool) {
 	if len(l.rest) == 0 {
 		more = l.read()
 	}
-	if had := len(l.rest); had > 0 {
+	if len(l.rest) > 0 {
 		var err error
 		l.rest, err = l.publish(ctx, l.rest)
-		l.state.Sent += int64(had - len(l.rest))
 		if len(l.rest) > 0 {
 			l.fail(ctx, err)
 			return false
@@ -170,7 +166,7 @@ func (l *sinkLine) read() (more bool) {
 			return true
 		}
 		if l.until = int64(event.CreatedAt); l.body.wants(&event) {
-			l.rest = append(l.rest, event)
+			l.enqueue(&event)
 		}
 		more = true
 	}
@@ -190,58 +186,6 @@ func orderKey(d *wire.EventData) string {
 	return cmp.Or(d.VoucherID, d.OrderSourceID, d.OrderID, d.CustomerID, d.CampaignID, d.MessageID)
 }
 
-// laneOf is the same for all events with one key.
-func laneOf(d *wire.EventData) int {
-	h := fnv.New32a()
-	_, _ = h.Write([]byte(orderKey(d))) // never fails
-	return int(h.Sum32() % sinkLanes)
-}
-
-// publish hands the events over, and returns those that have not arrived, and why one of them has not.
-func (l *sinkLine) publish(ctx context.Context, batch []wire.Event) (left []wire.Event, err error) {
-	if l.to == nil {
-		connecting, cancel := context.WithTimeout(ctx, sinkAnswer)
-		defer cancel()
-		if l.to, err = l.e.Queues.OpenSink(connecting, &l.body.Settings); err != nil {
-			l.to = nil
-			return batch, err
-		}
-	}
-	shared := l.mayShareBroker()
-	var lanes [sinkLanes][]wire.Event
-	for i := range batch {
-		n := laneOf(&batch[i].Data)
-		lanes[n] = append(lanes[n], batch[i])
-	}
-	var going sync.WaitGroup
-	var mu sync.Mutex // guards left, err and the state
-	for _, lane := range lanes {
-		if len(lane) == 0 {
-			continue
-		}
-		going.Go(func() {
-			for i := range lane {
-				failed := l.send(ctx, &lane[i], shared)
-				if failed == nil {
-					continue
-				}
-				mu.Lock()
-				var refusal *sinks.Refusal
-				if errors.As(failed, &refusal) {
-					l.refuse(&lane[i], refusal)
-					mu.Unlock()
-					continue
-				}
-				left, err = append(left, lane[i:]...), failed
-				mu.Unlock()
-				return
-			}
-		})
-	}
-	going.Wait()
-	return left, err
-}
-
 // mayShareBroker reports whether the project has a queue sink of the same system with another
 // subject. Hosts are not compared, because one broker can have many addresses.
 func (l *sinkLine) mayShareBroker() (shared bool) {
@@ -252,18 +196,14 @@ func (l *sinkLine) mayShareBroker() (shared bool) {
 	return shared
 }
 
-func (l *sinkLine) send(ctx context.Context, event *wire.Event, shared bool) error {
-	message, err := messageOf(event)
+// enqueue adds an event to the next batch.
+func (l *sinkLine) enqueue(event *wire.Event) {
+	m, err := messageOf(event)
 	if err != nil {
-		return err
+		l.refuse(event.ID, event.Type, err.Error())
+		return
 	}
-	message.Shared = shared
-	ctx, cancel := context.WithTimeout(ctx, sinkAnswer)
-	defer cancel()
-	if err = l.to.Publish(ctx, message); err == nil {
-		l.e.sinks.total.WithLabelValues("sent").Inc()
-	}
-	return err
+	l.rest = append(l.rest, m)
 }
 
 func messageOf(event *wire.Event) (*sinks.Message, error) {
@@ -274,11 +214,10 @@ func messageOf(event *wire.Event) (*sinks.Message, error) {
 	return &sinks.Message{ID: event.ID, Type: event.Type, Key: orderKey(&event.Data), At: time.UnixMilli(int64(event.CreatedAt)), Body: text}, nil
 }
 
-func (l *sinkLine) refuse(event *wire.Event, r *sinks.Refusal) {
+func (l *sinkLine) refuse(id, eventType, reason string) {
 	l.e.sinks.total.WithLabelValues("refused").Inc()
-	l.e.core.WarnSeldom("sink-refused", "queue permanently rejected an event", "sink", l.d.ID, "event", event.ID, "reason", r.Reason)
-	l.state.refuse(sinkRefused{ID: event.ID, Type: event.Type, At: l.e.core.Clock.UnixMilli(), Reason: core.SendError(r.Reason)})
-	l.state.Sent-- // step counts it with those that have arrived
+	l.e.core.WarnSeldom("sink-refused", "queue permanently rejected an event", "sink", l.d.ID, "event", id, "reason", reason)
+	l.state.refuse(sinkRefused{ID: id, Type: eventType, At: l.e.core.Clock.UnixMilli(), Reason: core.SendError(reason)})
 	l.changed = true
 }
 
@@ -289,8 +228,14 @@ func (l *sinkLine) fail(ctx context.Context, err error) {
 		return // we have ended it
 	}
 	l.e.sinks.total.WithLabelValues("failed").Inc()
-	l.state.fails(l.e.core.Clock.UnixMilli(), err)
+	now := l.e.core.Clock.UnixMilli()
+	l.state.fails(now, err)
 	l.changed = true
+	l.e.core.WarnSeldom("sink-failed", "sink failed; retrying", "sink", l.d.ID, "tries", l.state.Tries, "error", l.state.Error)
+	if now-l.state.Failing >= sinkNotifyAfter.Milliseconds() && now-l.state.Notified >= webhookTold.Milliseconds() {
+		l.state.Notified = now
+		l.e.Tells(ctx, mails.SinkFailing, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
+	}
 }
 
 func (l *sinkLine) close() {

@@ -20,7 +20,8 @@ type sinkState struct {
 	Back   string `json:"back,omitempty"`
 	End    int64  `json:"end,omitempty"`
 	trouble
-	Refused []sinkRefused `json:"refused,omitempty"`
+	Notified int64         `json:"notified,omitempty"` // when admins were last emailed about a failure
+	Refused  []sinkRefused `json:"refused,omitempty"`
 
 	version uint64 // of the document that it was read from
 	ordinal uint32

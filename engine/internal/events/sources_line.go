@@ -77,6 +77,7 @@ type sourceLine struct {
 	from   sinks.Source // nil while there is no connection
 	// rest has come from there, and is not done with.
 	rest []*inMessage
+	lag  int64 // see setLag
 
 	changed bool // since the state was written
 	written time.Time
@@ -87,6 +88,7 @@ func (e *Events) serveSource(ctx context.Context, opener SourceOpener, d *catalo
 	l := &sourceLine{e: e, d: d, body: body, opener: opener, state: e.sourceState(d), written: time.Now()}
 	l.state.Next = 0 // who has corrected a mistake wants to see it
 	defer l.close()
+	defer l.setLag(0)
 	t := time.NewTicker(webhooksEvery)
 	defer t.Stop()
 	for ctx.Err() == nil && e.isCurrent(d) {
@@ -138,6 +140,9 @@ func (l *sourceLine) step(ctx context.Context) error {
 	}
 	if len(l.rest) == 0 {
 		got, err := l.from.Receive(ctx, sourceBatch)
+		if err == nil {
+			err = l.measureLag(ctx, len(got))
+		}
 		if err == nil && len(got) > 0 {
 			err = l.trackStream(ctx, sinks.StreamOf(got[0].Place))
 		}
@@ -245,6 +250,7 @@ func (l *sourceLine) fail(ctx context.Context, err error) {
 	l.e.sources.total.WithLabelValues("failed").Inc()
 	l.state.fails(l.e.core.Clock.UnixMilli(), err)
 	l.changed = true
+	l.e.core.WarnSeldom("source-failed", "source failed; retrying", "source", l.d.ID, "tries", l.state.Tries, "error", l.state.Error)
 	if errors.As(err, new(stopped)) {
 		l.close() // the next connection also checks the stream for gaps
 		l.tell(ctx)

@@ -90,6 +90,10 @@ func (l *tableLine) next(ctx context.Context) (more bool, err error) {
 		}
 	}
 	if !l.e.eventsBehind(l.place) {
+		// After a crash or a lost response, the database is ahead of the stored state.
+		place := l.e.offers.EventCursorText(l.place)
+		l.changed = l.changed || l.state.Failing != 0 || l.state.Read != place
+		l.state.Read = place
 		l.state.works()
 		return false, nil
 	}

@@ -42,7 +42,8 @@ const (
 // mailQueue is what a node knows of the mails in its catalog.
 type mailQueue struct {
 	total   *prometheus.CounterVec // by outcome
-	shown   bool                   // mails are kept for the console, and none is sent
+	lag     prometheus.Gauge
+	shown   bool // mails are kept for the console, and none is sent
 	bodies  core.DocumentCache[mailBody]
 	texts   core.DocumentCache[mails.Text]
 	address atomic.Pointer[string] // see ServesAt
@@ -99,6 +100,7 @@ func (q *mailQueue) note(ordinal uint32, sent bool) {
 func (e *People) runMails(ctx context.Context) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
+	defer e.mailQueue.lag.Set(0)
 	free := make(chan struct{}, mailsAtOnce)
 	t := time.NewTicker(mailsEvery)
 	defer t.Stop()
@@ -110,6 +112,7 @@ func (e *People) runMails(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-t.C:
+			e.mailQueue.lag.Set(e.mailLag().Seconds())
 		case <-e.mailQueue.kick:
 		}
 	}

@@ -51,6 +51,7 @@ func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Handout, by Ma
 		guesses: newGuesses(c.Registerer, c.Log, c.Clock.UnixMilli), signIns: newSignInGuard(c.Clock.UnixMilli),
 		lateMails: make(chan *lateMail, lateMailsMax)}
 	e.mailQueue.total, e.mailQueue.shown, e.mailQueue.kick = newMailsTotal(c.Registerer), shown, make(chan struct{}, 1)
+	e.mailQueue.lag = newMailLag(c.Registerer)
 	if by != nil {
 		e.mailQueue.server.Store(&by)
 	}

@@ -19,6 +19,7 @@ export const en = {
   mailKinds: {
     invitation: 'Team invitation', reset: 'Password reset', sign_in_code: 'Customer sign-in code',
     webhook_ended: 'Webhook disabled', webhook_refused: 'Webhook deliveries failing',
+    sink_failing: 'Event delivery failing',
     source_stopped: 'Command queue stalled', request_waits: 'Approval requested', request_answered: 'Approval decision', gift_card: 'Purchased gift card', gift_card_page: 'Printable gift card',
     birthday: 'Birthday code', after_order: 'Post-purchase code', absence: 'Win-back code', balance_ends: 'Gift card expiring soon', points_end: 'Points expiring soon',
     code_ends: 'Code expiring soon', budget: 'Budget alert', stop_page: 'Unsubscribe page', stopped_page: 'Unsubscribe confirmation',
@@ -208,6 +209,7 @@ export const de: typeof en = {
   mailKinds: {
     invitation: 'Einladung ins Team', reset: 'Passwort zurücksetzen', sign_in_code: 'Anmeldecode für Kunden',
     webhook_ended: 'Webhook deaktiviert', webhook_refused: 'Webhook-Zustellung fehlgeschlagen',
+    sink_failing: 'Ereigniszustellung gestört',
     source_stopped: 'Befehlswarteschlange blockiert', request_waits: 'Freigabe angefordert', request_answered: 'Entscheidung zur Freigabe', gift_card: 'Gekaufte Geschenkkarte', gift_card_page: 'Geschenkkarte zum Ausdrucken',
     birthday: 'Geburtstagscode', after_order: 'Code nach dem Kauf', absence: 'Code zur Rückgewinnung', balance_ends: 'Geschenkkarte läuft bald ab', points_end: 'Punkte verfallen bald',
     code_ends: 'Code läuft bald ab', budget: 'Budgetwarnung', stop_page: 'Abmeldeseite', stopped_page: 'Abmeldebestätigung',

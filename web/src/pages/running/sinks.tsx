@@ -1,4 +1,4 @@
-import { Autocomplete, Button, Modal, TextInput } from '@mantine/core'
+import { Autocomplete, Button, Checkbox, Modal, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { components } from '../../api/schema'
@@ -131,18 +131,20 @@ function NewSink({ open, close, project }: { open: boolean; close: () => void; p
   const { t } = useText()
   const [form, setForm] = useState(blank)
   const [events, setEvents] = useState([all])
+  const [pipeline, setPipeline] = useState(false)
   const create = useMutation({
     ...sinks.make(project),
     onSuccess: () => {
       setForm(blank)
       setEvents([all])
+      setPipeline(false)
       close()
     },
   })
   const kind = kinds.find((k) => k.schemes.some((scheme) => form.address.startsWith(scheme)))
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (events.length > 0) create.mutate({ ...form, events })
+    if (events.length > 0) create.mutate({ ...form, events, pipeline })
   }
   const field = (name: keyof typeof blank) => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => { const { value } = e.currentTarget; setForm((now) => ({ ...now, [name]: value })) } })
   // All events and some of them exclude each other: the later choice counts.
@@ -157,6 +159,7 @@ function NewSink({ open, close, project }: { open: boolean; close: () => void; p
         <TextInput label={t.q.user} {...field('user')} autoComplete="off" />
         <PasswordInput label={t.q.secret} {...field('secret')} autoComplete="new-password" />
         <MultiSelect label={t.w.events} data={data} value={events} onChange={choose} error={events.length === 0 && t.w.eventsMissing} searchable required nothingFoundMessage={t.nothingFound} />
+        {kind && kind.needs !== 'schema' && <Checkbox label={t.q.pipeline} description={t.q.pipelineHelp} checked={pipeline} onChange={(e) => setPipeline(e.currentTarget.checked)} />}
         {create.error && <Failed error={create.error} />}
         <Button type="submit" loading={create.isPending}>{t.q.add}</Button>
       </form>

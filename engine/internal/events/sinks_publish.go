@@ -1,0 +1,104 @@
+package events
+
+import (
+	"context"
+	"errors"
+	"hash/fnv"
+	"sync"
+
+	"github.com/scrip-engine/scrip/sinks"
+)
+
+const (
+	// sinkLanes limits the messages in flight without pipelining.
+	sinkLanes = 128
+	// pipelineMin is the smallest batch that repays the round trips of setting up a pipeline.
+	pipelineMin = 8
+)
+
+// batchPublisher is an optional interface of sinks.Sink. Package sinks documents its contract.
+type batchPublisher interface {
+	PublishBatch(ctx context.Context, batch []*sinks.Message, confirmed []bool, mayReorder bool) error
+}
+
+// publish sends a batch. It returns the messages to retry and the error of one of them.
+func (l *sinkLine) publish(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+	if l.to == nil {
+		connecting, cancel := context.WithTimeout(ctx, sinkAnswer)
+		defer cancel()
+		if l.to, err = l.e.Queues.OpenSink(connecting, &l.body.Settings); err != nil {
+			l.to = nil
+			return batch, err
+		}
+	}
+	shared := l.mayShareBroker()
+	for _, m := range batch {
+		m.Shared = shared
+	}
+	if left, err = l.pipeline(ctx, batch); err != nil {
+		return left, err
+	}
+	return l.publishInLanes(ctx, left)
+}
+
+// pipeline sends what the broker allows without waiting for each confirmation, and returns the
+// rest. Retries are not pipelined, because a broker that keeps rejecting would reorder them further.
+func (l *sinkLine) pipeline(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+	to, ok := l.to.(batchPublisher)
+	if !ok || len(batch) < pipelineMin || l.state.Failing != 0 {
+		return batch, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, sinkAnswer)
+	defer cancel()
+	confirmed := make([]bool, len(batch))
+	err = to.PublishBatch(ctx, batch, confirmed, l.body.Pipeline)
+	for i, m := range batch {
+		if !confirmed[i] {
+			left = append(left, m)
+		}
+	}
+	l.countSent(len(batch) - len(left))
+	return left, err
+}
+
+// publishInLanes sends each message once its predecessor with the same key is confirmed.
+func (l *sinkLine) publishInLanes(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+	lanes := map[uint32][]*sinks.Message{}
+	for _, m := range batch {
+		h := fnv.New32a()
+		_, _ = h.Write([]byte(m.Key)) // never fails
+		n := h.Sum32() % sinkLanes
+		lanes[n] = append(lanes[n], m)
+	}
+	var wg sync.WaitGroup
+	var mu sync.Mutex // guards left, err and the state
+	for _, lane := range lanes {
+		wg.Go(func() {
+			for i, m := range lane {
+				sending, cancel := context.WithTimeout(ctx, sinkAnswer)
+				failed := l.to.Publish(sending, m)
+				cancel()
+				mu.Lock()
+				var refusal *sinks.Refusal
+				switch {
+				case failed == nil:
+					l.countSent(1)
+				case errors.As(failed, &refusal):
+					l.refuse(m.ID, m.Type, refusal.Reason)
+				default:
+					left, err = append(left, lane[i:]...), failed
+					mu.Unlock()
+					return
+				}
+				mu.Unlock()
+			}
+		})
+	}
+	wg.Wait()
+	return left, err
+}
+
+func (l *sinkLine) countSent(n int) {
+	l.state.Sent += int64(n)
+	l.e.sinks.total.WithLabelValues("sent").Add(float64(n))
+}
