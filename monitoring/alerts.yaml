@@ -248,6 +248,45 @@ groups:
           summary: A stream removed messages before Scrip read them
           action: Resend the commands and raise the retention limits
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsourcegap
+      - alert: ScripSinkLagging
+        expr: scrip_engine_sink_lag_seconds > 300
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: A sink is over 5 minutes behind
+          action: Check its error on the Queues page, or enable pipelining
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsinklagging
+      - alert: ScripSourceLagging
+        expr: scrip_engine_source_lag_messages > 1000
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: Over 1,000 commands are waiting in queues
+          action: Check the Queues page and the load on the leader
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsourcelagging
+      - alert: ScripWebhookLagging
+        expr: scrip_engine_webhook_lag_seconds > 900
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: A webhook is over 15 minutes behind
+          action: Check its deliveries on the Webhooks page
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripwebhooklagging
+      - alert: ScripWebhookUndelivered
+        expr: increase(scrip_engine_webhooks_total{outcome=~"given_up|ended"}[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A webhook was disabled or abandoned an event
+          action: Fix the endpoint and read the missed events from the event log
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripwebhookundelivered
+      - alert: ScripEmailLagging
+        expr: scrip_engine_mail_lag_seconds > 600
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: An email has been queued for over 10 minutes
+          action: Check the mail server and the email queue
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripemaillagging
       - alert: ScripEmailFailing
         expr: increase(scrip_engine_mails_total{outcome="failed"}[65m]) > 0
         for: 2h

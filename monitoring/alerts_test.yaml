@@ -233,6 +233,71 @@ tests:
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripjobrepeats
   - interval: 1m
     input_series:
+      - {series: 'scrip_engine_sink_lag_seconds{instance="a"}', values: '301x30'}
+      - {series: 'scrip_engine_sink_lag_seconds{instance="recovered"}', values: '301x10 300x20'}
+    alert_rule_test:
+      - alertname: ScripSinkLagging
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: A sink is over 5 minutes behind
+              action: Check its error on the Queues page, or enable pipelining
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsinklagging
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_source_lag_messages{instance="a"}', values: '1001x30'}
+      - {series: 'scrip_engine_source_lag_messages{instance="recovered"}', values: '1001x10 1000x20'}
+    alert_rule_test:
+      - alertname: ScripSourceLagging
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: Over 1,000 commands are waiting in queues
+              action: Check the Queues page and the load on the leader
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsourcelagging
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_webhook_lag_seconds{instance="a"}', values: '901x30'}
+      - {series: 'scrip_engine_webhook_lag_seconds{instance="recovered"}', values: '901x10 900x20'}
+    alert_rule_test:
+      - alertname: ScripWebhookLagging
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: A webhook is over 15 minutes behind
+              action: Check its deliveries on the Webhooks page
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripwebhooklagging
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_webhooks_total{instance="a", outcome="ended"}', values: '0 1x30'}
+      - {series: 'scrip_engine_webhooks_total{instance="retried", outcome="failed"}', values: '0 1x30'}
+    alert_rule_test:
+      - alertname: ScripWebhookUndelivered
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: ended, severity: ticket}
+            exp_annotations:
+              summary: A webhook was disabled or abandoned an event
+              action: Fix the endpoint and read the missed events from the event log
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripwebhookundelivered
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_mail_lag_seconds{instance="a"}', values: '601x30'}
+      - {series: 'scrip_engine_mail_lag_seconds{instance="recovered"}', values: '601x10 600x20'}
+    alert_rule_test:
+      - alertname: ScripEmailLagging
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: An email has been queued for over 10 minutes
+              action: Check the mail server and the email queue
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripemaillagging
+  - interval: 1m
+    input_series:
       - {series: 'scrip_engine_sinks_total{instance="a", outcome="failed"}', values: '0+1x130'}
       - {series: 'scrip_engine_sinks_total{instance="recovered", outcome="failed"}', values: '0 1x130'}
     alert_rule_test:

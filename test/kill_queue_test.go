@@ -70,14 +70,19 @@ type warehouse struct {
 // newWarehouse starts Scrip, and tells it where the queue is.
 func newWarehouse(t testing.TB, address string) *warehouse {
 	t.Helper()
-	s := start(t, t.TempDir(), "--webhook-networks", "127.0.0.0/8")
+	return attachWarehouse(t, start(t, t.TempDir(), "--webhook-networks", "127.0.0.0/8"), `{"address": "`+address+`"}`)
+}
+
+// attachWarehouse adds a sink to a running server.
+func attachWarehouse(t testing.TB, s *server, sink string) *warehouse {
+	t.Helper()
 	w := &warehouse{t: t, s: s, c: s.client(), made: make(chan string), seen: map[string]wire.Event{}}
 	project, err := w.c.Project(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	w.path = "/management/v1/projects/" + project.ID + "/sinks"
-	w.path += "/" + w.ask("POST", w.path, `{"address": "`+address+`"}`).ID
+	w.path += "/" + w.ask("POST", w.path, sink).ID
 	return w
 }
 

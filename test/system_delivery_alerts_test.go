@@ -5,13 +5,14 @@ package test
 import (
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 
-	natsserver "github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 	"github.com/scrip-engine/scrip/internal/dev/mailtest"
+	"github.com/scrip-engine/scrip/internal/dev/natstest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,26 +28,17 @@ func monitored(t *testing.T, flags ...string) (*surface, *shift) {
 func TestSystemQueueFaultsFireAlerts(t *testing.T) {
 	t.Parallel()
 	s, monitor := monitored(t, "--webhook-networks", "127.0.0.0/8")
-	broker, err := natsserver.NewServer(&natsserver.Options{Host: "127.0.0.1", Port: natsserver.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoLog: true, NoSigs: true})
-	s.ok(err)
-	broker.Start()
-	defer broker.Shutdown()
-	if !broker.ReadyForConnections(waitMax) {
-		t.Fatal("NATS did not start")
-	}
-	conn, err := nats.Connect(broker.ClientURL())
-	s.ok(err)
-	defer conn.Close()
-	js, err := jetstream.New(conn)
-	s.ok(err)
-	_, err = js.CreateStream(s.ctx, jetstream.StreamConfig{Name: "EVENTS", Subjects: []string{"scrip.>"}, MaxMsgSize: 16})
+	broker := natstest.Start(t)
+	js := broker.Connect()
+	conn := js.Conn()
+	_, err := js.CreateStream(s.ctx, jetstream.StreamConfig{Name: "EVENTS", Subjects: []string{"scrip.>"}, MaxMsgSize: 16})
 	s.ok(err)
 	_, err = js.CreateStream(s.ctx, jetstream.StreamConfig{Name: "COMMANDS", Subjects: []string{"commands"}, MaxMsgs: 1})
 	s.ok(err)
 	project, err := s.c.Project(s.ctx)
 	s.ok(err)
 	for _, kind := range []string{"/sinks", "/sources"} {
-		s.post("/management/v1/projects/"+project.ID+kind, `{"address":"`+broker.ClientURL()+`"}`)
+		s.post("/management/v1/projects/"+project.ID+kind, `{"address":"`+broker.URL+`"}`)
 	}
 
 	s.voucher("TOO-LARGE", func(*wire.VoucherCreate) {})
@@ -57,9 +49,38 @@ func TestSystemQueueFaultsFireAlerts(t *testing.T) {
 			s.ok(conn.Publish("commands", []byte(`{"id":"1","type":"order.put","body":{"source_id":"1","amount":1}}`)))
 		}
 	}, "ScripSourceGap")
-	broker.Shutdown()
+	broker.Kill()
 	s.voucher("UNSENT", func(*wire.VoucherCreate) {})
-	monitor.fires("ScripSinkFailing", "ScripSourceFailing")
+	monitor.fires("ScripSinkFailing", "ScripSinkLagging", "ScripSourceFailing")
+
+	// A source pauses at 1,000 dead letters, and the remaining messages wait.
+	broker.Begin()
+	js = broker.Connect()
+	_, err = js.CreateStream(s.ctx, jetstream.StreamConfig{Name: "MALFORMED", Subjects: []string{"malformed"}})
+	s.ok(err)
+	for range 2500 {
+		_, err = js.Publish(s.ctx, "malformed", []byte("?"))
+		s.ok(err)
+	}
+	s.post("/management/v1/projects/"+project.ID+"/sources", `{"address":"`+broker.URL+`","subject":"malformed"}`)
+	monitor.fires("ScripSourceLagging")
+}
+
+func TestSystemWebhookFaultsFireAlerts(t *testing.T) {
+	t.Parallel()
+	var status atomic.Int32
+	status.Store(http.StatusInternalServerError)
+	endpoint := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(int(status.Load())) }))
+	defer endpoint.Close()
+	s, monitor := monitored(t, "--webhook-networks", "127.0.0.0/8")
+	project, err := s.c.Project(s.ctx)
+	s.ok(err)
+	s.post("/management/v1/projects/"+project.ID+"/webhooks", `{"target_url":"`+endpoint.URL+`","events":["*"]}`)
+	s.voucher("RETRIED", func(*wire.VoucherCreate) {})
+	monitor.fires("ScripWebhookLagging")
+	status.Store(http.StatusGone)
+	s.voucher("DROPPED", func(*wire.VoucherCreate) {})
+	monitor.fires("ScripWebhookUndelivered")
 }
 
 func TestSystemEmailFaultsFireAlerts(t *testing.T) {
@@ -77,4 +98,5 @@ func TestSystemEmailFaultsFireAlerts(t *testing.T) {
 			"metadata":{"gift_card":{"email":"ann@customer.example"}}}]}`, i))
 		monitor.fires(c.alert)
 	}
+	monitor.fires("ScripEmailLagging")
 }

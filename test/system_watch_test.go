@@ -69,6 +69,9 @@ func impatient(t *testing.T) string {
 	for was, is := range map[string]string{
 		"backup_time_seconds > 26 * 3600": "backup_time_seconds > 5",
 		"backup_behind_seconds > 300":     "backup_behind_seconds > 15",
+		"sink_lag_seconds > 300":          "sink_lag_seconds > 3",
+		"webhook_lag_seconds > 900":       "webhook_lag_seconds > 3",
+		"mail_lag_seconds > 600":          "mail_lag_seconds > 1",
 		"> 50 * 3600":                     "> 1",
 		"unknown_codes_total[5m])) > 10":  "unknown_codes_total[5m])) > 0.1",
 		"unauthorized_total[5m]) > 10":    "unauthorized_total[5m]) > 0.1",
