@@ -11273,6 +11273,7 @@ components:
         events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
         campaign_ids: {type: array, items: {type: string}, description: 'Limits events to these campaigns. Defaults to all.'}
         active: {type: boolean}
+        pipeline: {type: boolean, description: 'Whether to publish without waiting for each confirmation. Much faster for a popular code, but an event that the broker rejects can arrive after later ones. Defaults to false. Has no effect on PostgreSQL.'}
         past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
         sent: {type: integer, minimum: 0, description: 'The number of messages that the queue has accepted.'}
         sent_until: {type: string, format: date-time, description: 'The timestamp of the latest delivered event.'}
@@ -11304,6 +11305,7 @@ components:
         events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
         campaign_ids: {type: array, items: {type: string}}
         active: {type: boolean}
+        pipeline: {type: boolean, description: 'Whether to publish without waiting for each confirmation. Much faster for a popular code, but an event that the broker rejects can arrive after later ones. Defaults to false. Has no effect on PostgreSQL.'}
         past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
     SinkReplay:
       description: The range of events to resend.
