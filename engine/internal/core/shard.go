@@ -15,7 +15,7 @@ import (
 type ShardGroup struct {
 	Index int
 	State *shard.Shard
-	Log   *ShardLog
+	Log   *shardLog
 	Bloom *bloomFilter
 	// History has what the shard has archived.
 	History *history.Store

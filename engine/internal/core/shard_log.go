@@ -11,27 +11,18 @@ import (
 // keyChecksMax bounds the attempts of a command. Only a whole new segment makes a retry fail.
 const keyChecksMax = 8
 
-// ShardLog is the Raft group of a shard. It checks the idempotency key of every command
+// shardLog is the Raft group of a shard. It checks the idempotency key of every command
 // against the archive, so that no caller has to.
-type ShardLog struct {
+type shardLog struct {
 	*raftstore.Group[shard.Reply]
 	g *ShardGroup
 }
 
-// proposer lists the methods of the Raft group that ShardLog overrides.
-type proposer interface {
-	Propose(context.Context, []byte) (shard.Reply, raftstore.Commit, error)
-	Submit(context.Context, []byte, raftstore.Waiter[shard.Reply]) error
-	ProposeAll(context.Context, [][]byte, []shard.Reply) (raftstore.Commit, error)
-}
-
-var _, _ proposer = (*ShardLog)(nil), (*raftstore.Group[shard.Reply])(nil)
-
 // SetLog connects a shard to its Raft group.
-func (g *ShardGroup) SetLog(log *raftstore.Group[shard.Reply]) { g.Log = &ShardLog{log, g} }
+func (g *ShardGroup) SetLog(log *raftstore.Group[shard.Reply]) { g.Log = &shardLog{log, g} }
 
 // Propose replicates a command and returns its result.
-func (l *ShardLog) Propose(ctx context.Context, cmd []byte) (r shard.Reply, commit raftstore.Commit, err error) {
+func (l *shardLog) Propose(ctx context.Context, cmd []byte) (r shard.Reply, commit raftstore.Commit, err error) {
 	checked, upTo, err := l.g.checkKey(cmd)
 	if err == nil {
 		r, commit, err = l.Group.Propose(ctx, checked)
@@ -43,7 +34,7 @@ func (l *ShardLog) Propose(ctx context.Context, cmd []byte) (r shard.Reply, comm
 }
 
 // Submit is Propose without waiting. The caller must retry on LookAgain, under the same key.
-func (l *ShardLog) Submit(ctx context.Context, cmd []byte, to raftstore.Waiter[shard.Reply]) error {
+func (l *shardLog) Submit(ctx context.Context, cmd []byte, to raftstore.Waiter[shard.Reply]) error {
 	checked, _, err := l.g.checkKey(cmd)
 	if err != nil {
 		return err
@@ -52,7 +43,7 @@ func (l *ShardLog) Submit(ctx context.Context, cmd []byte, to raftstore.Waiter[s
 }
 
 // ProposeAll is Propose for several commands.
-func (l *ShardLog) ProposeAll(ctx context.Context, cmds [][]byte, replies []shard.Reply) (commit raftstore.Commit, err error) {
+func (l *shardLog) ProposeAll(ctx context.Context, cmds [][]byte, replies []shard.Reply) (commit raftstore.Commit, err error) {
 	checked, upTo := cmds, uint64(0)
 	if l.g.State.HasArchivedKeys() {
 		checked, upTo = make([][]byte, len(cmds)), l.g.History.Durable()
@@ -71,7 +62,7 @@ func (l *ShardLog) ProposeAll(ctx context.Context, cmds [][]byte, replies []shar
 
 // recheck proposes a command again if archiving overtook its key check. A failure is an unknown
 // outcome: the rejected attempt may have been a retransmission of a command that was applied.
-func (l *ShardLog) recheck(ctx context.Context, cmd []byte, upTo uint64, r *shard.Reply) (err error) {
+func (l *shardLog) recheck(ctx context.Context, cmd []byte, upTo uint64, r *shard.Reply) (err error) {
 	for attempt := 1; l.g.isCheckOutdated(cmd, upTo, r); attempt++ {
 		if attempt == keyChecksMax {
 			return fmt.Errorf("%w: archiving keeps overtaking the command", raftstore.ErrUnknown)
