@@ -52,11 +52,10 @@ groups:
           action: Free space or grow the disk
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdiskends
       - alert: ScripMemoryEnds
-        expr: scrip_shard_logical_bytes / scrip_shard_budget_bytes > 0.9
-        for: 10m
+        expr: scrip_shard_permanent_bytes / scrip_shard_budget_bytes > 0.8 or scrip_shard_logical_bytes / scrip_shard_budget_bytes > 0.9
         labels: {severity: page}
         annotations:
-          summary: Over 90% of the memory budget is used
+          summary: The memory budget is nearly full
           action: Raise the memory budget
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripmemoryends
       - alert: ScripClockJumped

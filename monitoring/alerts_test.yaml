@@ -111,6 +111,19 @@ tests:
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdiskends
   - interval: 1m
     input_series:
+      - {series: 'scrip_shard_permanent_bytes{instance="a", shard="0"}', values: '81x20'}
+      - {series: 'scrip_shard_budget_bytes{instance="a", shard="0"}', values: '100x20'}
+    alert_rule_test:
+      - alertname: ScripMemoryEnds
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {instance: a, shard: "0", severity: page}
+            exp_annotations:
+              summary: The memory budget is nearly full
+              action: Raise the memory budget
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripmemoryends
+  - interval: 1m
+    input_series:
       - {series: 'scrip_shard_logical_bytes{instance="a", shard="0"}', values: '95x20'}
       - {series: 'scrip_shard_budget_bytes{instance="a", shard="0"}', values: '100x20'}
     alert_rule_test:
@@ -119,7 +132,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, shard: "0", severity: page}
             exp_annotations:
-              summary: Over 90% of the memory budget is used
+              summary: The memory budget is nearly full
               action: Raise the memory budget
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripmemoryends
   - interval: 1m
