@@ -84,6 +84,7 @@ func (p *part) copyFrom(code *redeemable) {
 	p.limits = append(limits, code.limits...)
 	p.takes = append(takes, code.takes...)
 	p.meters = append(meters, code.meters...)
+	p.found = append(p.found, code.meters...) // rules may be described before apply has run
 }
 
 // release returns ev to its pool.

@@ -43,6 +43,9 @@ func (e *Offers) orderMeetsSchemas(v catalog.View, c *core.Call, o *wire.Order, 
 		return err
 	}
 	for i := range o.Items {
+		if len(o.Items[i].Metadata) == 0 {
+			continue
+		}
 		if err := e.metadataMeets(v, c, schemaOrderItem, prefix+"items["+strconv.Itoa(i)+"].metadata", o.Items[i].Metadata); err != nil {
 			return err
 		}
