@@ -90,6 +90,10 @@ func (x *exchange) readBody(length, limit int) ([]byte, error) {
 	if length > limit {
 		return nil, tooLarge(limit)
 	}
+	if x.fast != nil && x.route.redeems && x.server.reusesBodies {
+		x.bodyBuffer = append(x.bodyBuffer[:0], x.fastBody...)
+		return x.bodyBuffer, nil
+	}
 	if x.fast != nil {
 		return append([]byte(nil), x.fastBody...), nil
 	}

@@ -7,6 +7,7 @@
 //   - H1 No byte of a connection outlives its handler. fasthttp reuses the
 //     memory of a request; the body is copied once, as it is read, and
 //     everything decoded may alias the copy (wire's ownership rule).
+//     The fast path reuses the copy of a redemption once it has responded.
 //   - H2 Every answer has an X-Request-Id and is not to be cached. Every failure
 //     has the body of wire.Error, whose outcome says whether something may have
 //     happened (P5), and a link to its help page. One function writes them all.

@@ -27,9 +27,10 @@ type exchange struct {
 	deputy  *engine.Caller // whose rights a command from a queue has; nil for a request
 	shopper engine.Shopper // who asks with a public key
 
-	fast     *fastConn   // nil: fasthttp waits for the answer
-	fastBody []byte      // the body in the fast path's buffer, until the handler returns
-	pair     *redeemPair // of a redemption, until it is answered
+	fast       *fastConn   // nil: fasthttp waits for the answer
+	fastBody   []byte      // the body in the fast path's buffer, until the handler returns
+	bodyBuffer []byte      // holds the body of a redemption; reused by the next exchange
+	pair       *redeemPair // of a redemption, until it is answered
 
 	body          []byte // a copy; may be kept and aliased (H1)
 	received      int    // bytes of it, also of an upload
@@ -72,7 +73,7 @@ func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 	if x == nil {
 		x = new(exchange)
 	}
-	*x = exchange{server: s, route: r, http: ctx, started: time.Now()}
+	x.server, x.route, x.http, x.started = s, r, ctx, time.Now()
 	if s.tracer != nil {
 		x.startSpan()
 	}
@@ -82,7 +83,7 @@ func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 }
 
 func (s *Server) end(x *exchange) {
-	*x = exchange{}
+	*x = exchange{bodyBuffer: x.bodyBuffer}
 	s.exchanges.Put(x)
 }
 

@@ -15,12 +15,13 @@ const requestBufferBytes = 16 << 10
 // There are about as many as processors, however many connections there are: the next
 // request uses the same buffer while that is still in the processor's cache.
 type requestBuffer struct {
-	in  [requestBufferBytes]byte
-	src bytes.Reader
-	br  *bufio.Reader
-	ctx fasthttp.RequestCtx
-	uri fasthttp.URI // checks the Host; one that comes again is not parsed again
-	out []byte       // the answer as it is sent
+	in   [requestBufferBytes]byte
+	src  bytes.Reader
+	br   *bufio.Reader
+	ctx  fasthttp.RequestCtx
+	uri  fasthttp.URI // scratch for isValidHost
+	host []byte       // the last valid Host header
+	out  []byte       // the answer as it is sent
 }
 
 func (s *Server) getBuffer() *requestBuffer {
@@ -81,12 +82,24 @@ func (b *requestBuffer) parse(s *Server, n int) (f frame) {
 		len(h.Peek(fasthttp.HeaderExpect)) == 0 && (length == 0 || !h.IsGet() && !h.IsHead())
 	if f.bounded && length > 0 && h.IsPost() && f.end <= len(b.in) {
 		f.route = s.fastRoutes[string(h.RequestURI())]
-		if f.route != nil && (bytes.IndexByte(h.Host(), '@') >= 0 || b.uri.Parse(h.Host(), []byte("/")) != nil) {
+		if f.route != nil && !b.isValidHost(h.Host()) {
 			f.route = nil // fasthttp refuses its Host
 		}
 		f.partial = f.route != nil && f.end > n
 	}
 	return f
+}
+
+// isValidHost reports whether fasthttp would accept a Host header.
+func (b *requestBuffer) isValidHost(host []byte) bool {
+	if len(host) > 0 && bytes.Equal(host, b.host) {
+		return true
+	}
+	if bytes.IndexByte(host, '@') >= 0 || b.uri.Parse(host, []byte("/")) != nil {
+		return false
+	}
+	b.host = append(b.host[:0], host...)
+	return true
 }
 
 // lengthNotSent is fasthttp's ContentLength of a message that announces no body.

@@ -16,6 +16,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/certfiles"
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/internal/machine"
@@ -92,6 +93,8 @@ type Server struct {
 	console   console
 	buffers   sync.Pool // *requestBuffer
 	pools     pools
+	// reusesBodies is set for *engine.Engine, which keeps no part of a redemption request (H1).
+	reusesBodies bool
 
 	fastRoutes  map[string]*route              // by path
 	commands    map[string]*route              // those that commands from queues take, by path
@@ -128,6 +131,7 @@ func New(c Config) (*Server, error) {
 		repeated:    map[string]*route{},
 		loops:       eventLoops{off: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
 	}
+	_, s.reusesBodies = c.Engine.(*engine.Engine)
 	s.UseProxies(c.Proxies)
 	s.UseProvider(c.Provider)
 	files, err := web.Files()

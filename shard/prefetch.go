@@ -103,6 +103,77 @@ func (s *Shard) prefetchCommands(cmds [][]byte) {
 			arena.Fetch(&t.events.rows.at(t.a, t.events.rows.n-1, eventRowBytes)[0])
 		}
 	}
+	s.prefetchNewCustomers(cmds)
+}
+
+// prefetchNewCustomers prepares for the customers that redemptions create. Each of their names is
+// looked up in a different slot, which then gets a row.
+func (s *Shard) prefetchNewCustomers(cmds [][]byte) {
+	var buf [2 * prefetchMax]coupon.Hash
+	names := buf[:0]
+	for _, cmd := range cmds {
+		if _, _, ok := placeOfRedeem(cmd); !ok || cmd[HeaderBytes]&redeemCreates == 0 {
+			continue
+		}
+		q := &s.customerBody
+		if _, err := readRedeem(cmd[HeaderBytes:], &s.redeemBody, q, false); err != nil {
+			continue // apply reports it
+		}
+		names = append(names, q.Source)
+		if len(q.Names) > 0 {
+			names = append(names, q.Names[0].Hash)
+		}
+	}
+	for depth := range nameDepth {
+		for _, h := range names {
+			t := &s.slots[h.Slot()]
+			t.fetchName(h, depth)
+			t.customers.fetchEnd(t.a, customerRowBytes, depth)
+			t.names.fetchEnd(t.a, nameRowBytes, depth)
+			t.events.rows.fetchEnd(t.a, eventRowBytes, depth)
+		}
+	}
+}
+
+// PrefetchNames loads the index entries that Named will read into the CPU cache.
+func (s *Shard) PrefetchNames(names []Name) {
+	for depth := range nameDepth {
+		for _, n := range names {
+			p := s.rlock(n.Hash.Slot())
+			s.slots[n.Hash.Slot()].fetchName(n.Hash, depth)
+			p.mu.RUnlock()
+		}
+	}
+}
+
+// nameDepth is the number of dependent loads in a name lookup: slot, directory and page.
+const nameDepth = 3
+
+func (t *slot) fetchName(h coupon.Hash, depth int) {
+	arena.Fetch(&t.a)
+	for _, x := range [...]*index{&t.customerIndex, &t.nameIndex} {
+		switch {
+		case depth == 0:
+			arena.Fetch(x)
+		case depth == 1 && len(x.dir) > 0:
+			arena.Fetch(&x.dir[x.pageOf(short(h.Lo))])
+		default:
+			x.fetch(t.a, h.Lo)
+		}
+	}
+}
+
+// fetchEnd prefetches one of the dependent loads that lead to the end of the last row.
+func (r *rows) fetchEnd(a *arena.Arena, rowBytes, depth int) {
+	switch {
+	case depth == 0:
+		arena.Fetch(r)
+	case r.n == 0:
+	case depth == 1:
+		arena.Fetch(&r.chunks[len(r.chunks)-1])
+	default:
+		arena.Fetch(&r.at(a, r.n-1, rowBytes)[rowBytes-1])
+	}
 }
 
 // prefetchImport prepares importOne for some codes: it will look at where their index

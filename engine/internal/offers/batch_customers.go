@@ -63,7 +63,7 @@ func (r *CustomerRef) createdApart(code *core.ShardGroup, hasTexts bool) bool {
 func (it *batchItem) createCommand() []byte {
 	r := it.r
 	who := r.E.recognise(coupon.ID{}, r.customer.Names(nil, r.C, r.E))
-	if who.id != (coupon.ID{}) || r.E.core.MayChange(r.C) != nil || r.customer.NewCustomer(r.C, who.names) != nil {
+	if who.id != (coupon.ID{}) || r.E.core.MayChange(r.C) != nil || r.customer.NewCustomer(r.C, who.names()) != nil {
 		return nil
 	}
 	r.customer.Create.Fresh = true

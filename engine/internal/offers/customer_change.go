@@ -158,7 +158,7 @@ func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32,
 			return nil, 0, err
 		}
 		r := CustomerRef{Source: ch.name.source, Said: ch.create}
-		if err = r.NewCustomer(ch.c, who.names); err == nil {
+		if err = r.NewCustomer(ch.c, who.names()); err == nil {
 			r.Create.Fresh = true // who was created meanwhile keeps the profile
 		}
 		return r.Create, 0, err

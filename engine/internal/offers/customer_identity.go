@@ -60,12 +60,17 @@ const NamesSaidMax = 3
 
 // person is whom names lead to.
 type person struct {
-	id     coupon.ID    // zero for somebody new
-	names  []shard.Name // nobody's so far
-	guests []coupon.ID  // who are the same customer, as it turns out
+	id     coupon.ID   // zero for somebody new
+	guests []coupon.ID // who are the same customer, as it turns out
+
+	unclaimed [NamesSaidMax]shard.Name // see names
+	count     int
 }
 
-// recognise applies the rules to names, whose memory it keeps. id is that of the request,
+// names returns the request's names that belong to no customer yet.
+func (p *person) names() []shard.Name { return p.unclaimed[:p.count] }
+
+// recognise applies the rules to names. id is that of the request,
 // or zero. It reads and changes nothing; the shard refuses what was otherwise by then.
 func (e *Offers) recognise(id coupon.ID, names []shard.Name) person {
 	var who person
@@ -76,13 +81,13 @@ func (e *Offers) recognise(id coupon.ID, names []shard.Name) person {
 	}
 	// Whom an id or a source id names is no other account.
 	settled := id != (coupon.ID{}) || len(names) > 0 && names[0].Kind == shard.NameSource
-	who.names = names[:0]
 	for _, n := range names {
 		k := e.core.ShardOf(n.Hash.Slot()).State.Named(n.Hash)
 		email = email || n.Kind == shard.NameEmail
 		switch {
 		case k.ID == (coupon.ID{}):
-			who.names = append(who.names, n)
+			who.unclaimed[who.count] = n
+			who.count++
 		case k.ID == who.id || slices.Contains(who.guests, k.ID):
 		case n.Kind == shard.NamePhone && k.Email && email: // somebody else has that phone, too
 		case n.Kind == shard.NameSource, k.Guest && who.id == (coupon.ID{}):

@@ -46,8 +46,8 @@ func (e *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, re
 // the bounds of the shard a name or a guest stays what it is: a redemption does not fail by
 // it. Who asks for a merge is told.
 func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.CustomerView, now *wire.Customer) error {
-	if v.Names+len(who.names) <= shard.NamesMax {
-		q.Names = who.names
+	if v.Names+len(who.names()) <= shard.NamesMax {
+		q.Names = who.names()
 	}
 	for _, n := range q.Names {
 		if n.Kind == shard.NameSource && now.SourceID == "" {

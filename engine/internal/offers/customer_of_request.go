@@ -165,6 +165,7 @@ func (e *Offers) customerByNames(said *wire.Customer, names []shard.Name) Custom
 	if first.Kind != shard.NameSource {
 		r.profile = e.profileMark(said) // settings decide what name an address is; a retry is the same request
 	}
+	r.group.State.PrefetchNames(names)
 	who := e.recognise(coupon.ID{}, names)
 	r.ID, r.guests = who.id, who.guests
 	return r
@@ -206,7 +207,7 @@ func (e *Offers) SettleCustomer(ctx context.Context, c *core.Call, r *CustomerRe
 	var buf [NamesSaidMax]shard.Name
 	who := e.recognise(r.name.ID, r.Names(buf[:0], c, e))
 	if r.ID = who.id; r.ID == (coupon.ID{}) && r.group == code {
-		return r.NewCustomer(c, who.names) // created in the redemption's own command
+		return r.NewCustomer(c, who.names()) // created in the redemption's own command
 	}
 	if r.ID == (coupon.ID{}) || r.Said.HasProfile() {
 		id, err := e.recordCustomer(ctx, c, r)
