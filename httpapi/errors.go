@@ -17,12 +17,10 @@ import (
 // error that no handler should return. Such an error is logged, and its text is not sent,
 // because it may contain anything.
 func toWireError(err error) (body wire.Error, known bool) {
-	var e *wire.Error
-	if errors.As(err, &e) && e != nil {
+	if e, ok := errors.AsType[*wire.Error](err); ok && e != nil {
 		return *e, true
 	}
-	var f *wire.FieldError
-	if errors.As(err, &f) && f != nil {
+	if f, ok := errors.AsType[*wire.FieldError](err); ok && f != nil {
 		return f.Wire(), true
 	}
 	return wire.NewError(wire.KeyInternalError, ""), false
@@ -81,12 +79,14 @@ func (s *Server) answerError(ctx *fasthttp.RequestCtx, e *wire.Error) {
 		// With such a status a client would take the error for a success.
 		e.Code = fasthttp.StatusInternalServerError
 	}
-	s.answerErrorAs(ctx, e, e.AppendJSON(nil))
+	if ctx.Response.IsBodyStream() {
+		ctx.Response.ResetBody() // SwapBody would read the stream
+	}
+	s.answerErrorAs(ctx, e, e.AppendJSON(ctx.Response.SwapBody(nil)[:0]))
 }
 
 // answerErrorAs is answerError with a body of another shape.
 func (s *Server) answerErrorAs(ctx *fasthttp.RequestCtx, e *wire.Error, body []byte) {
-	ctx.Response.ResetBody()
 	ctx.SetStatusCode(e.Code)
 	h := &ctx.Response.Header
 	setCommonHeaders(h, e.RequestID)
@@ -103,7 +103,7 @@ func (s *Server) answerErrorAs(ctx *fasthttp.RequestCtx, e *wire.Error, body []b
 	if e.Code == fasthttp.StatusUnauthorized {
 		h.Set(fasthttp.HeaderWWWAuthenticate, challenge)
 	}
-	ctx.Response.SetBodyRaw(body)
+	ctx.Response.SwapBody(body)
 }
 
 // RetryAfter returns the Retry-After of an error after which the same request may succeed, or

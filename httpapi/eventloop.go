@@ -55,6 +55,9 @@ const (
 	// joinAmong is how many requests must be in flight for a connection to join. With fewer
 	// there is little to read together.
 	joinAmong = 8
+	// joinInterval is the longest mean gap between requests at which the server counts as busy. It
+	// covers declines and validations, which finish too quickly to accumulate in flight.
+	joinInterval = 500 * time.Microsecond
 	// epollEventsMax is how many ready connections epoll reports at once.
 	epollEventsMax = 256
 	// processorsPerLoop: reading and sending take a quarter of the time of a redemption.
@@ -82,6 +85,8 @@ type eventLoops struct {
 	joinAmong     int64
 	spreadAfter   time.Duration
 	spreadBatches int32
+
+	reads atomic.Int64 // on all fast connections
 
 	start, stop sync.Once
 	all         []*eventLoop

@@ -64,6 +64,7 @@ func (l *eventLoop) serve(b *readBatch) {
 		l.batches.Put(b)
 		return
 	}
+	l.server.loops.reads.Add(int64(b.size))
 	l.ring.Recv(b.ops[:b.size])
 	b.next.Store(0)
 	b.left.Store(int32(b.size))

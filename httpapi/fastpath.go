@@ -34,15 +34,17 @@ type fastConn struct {
 	loopState atomic.Uint32
 
 	// Only the reader uses these.
-	received  []byte // bytes that were read and are not served yet
-	pieces    int    // how often received was parsed and found to be half a request
-	forOther  int64  // how many bytes fallBack gives to fasthttp
-	exit      exit
-	readError error
-	served    int  // requests
-	fastInRow int  // requests for the fast path, one after the other
-	noLoop    bool // the event loop could not take it
-	readToEnd bool // the end of input may follow what is read next
+	received   []byte // bytes that were read and are not served yet
+	pieces     int    // how often received was parsed and found to be half a request
+	forOther   int64  // how many bytes fallBack gives to fasthttp
+	exit       exit
+	readError  error
+	served     int   // requests
+	fastInRow  int   // requests for the fast path, one after the other
+	noLoop     bool  // the event loop could not take it
+	lastRead   int64 // eventLoops.reads at the last read
+	lastReadAt time.Time
+	readToEnd  bool // the end of input may follow what is read next
 
 	answerState atomic.Uint32
 	closing     atomic.Bool   // nothing more is served, see closeSoon
@@ -183,10 +185,18 @@ func (c *fastConn) readable(fd uintptr) bool {
 	return false
 }
 
-// mayJoinLoop reports whether the event loop may read the next request.
+// mayJoinLoop reports whether the event loop should read the next request. Batching pays only if
+// many connections are busy, which shows in the requests served since this connection's last one.
 func (c *fastConn) mayJoinLoop() bool {
-	s := c.server
-	return c.fastInRow >= s.loops.joinAfter && c.loop != nil && !c.noLoop && len(c.received) == 0 && s.serving.Load() >= s.loops.joinAmong
+	loops := &c.server.loops
+	if c.loop == nil || c.noLoop {
+		return false
+	}
+	reads, now := loops.reads.Add(1), time.Now()
+	others, elapsed := reads-c.lastRead-1, now.Sub(c.lastReadAt)
+	c.lastRead, c.lastReadAt = reads, now
+	busy := c.server.serving.Load() >= loops.joinAmong || others >= loops.joinAmong && elapsed < time.Duration(others)*joinInterval
+	return busy && c.fastInRow >= loops.joinAfter && len(c.received) == 0
 }
 
 // fill reads behind the first n bytes of the buffer, and returns how many there are then.

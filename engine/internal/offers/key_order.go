@@ -135,7 +135,7 @@ func (ld *loader) sameNumber(rec *shard.Record) bool {
 func (ld *loader) expectOrder(q *shard.Query) {
 	q.Order, q.Codes, q.Past = nil, ld.id.IsKeyed() && !ld.req.Past, ld.req.Past
 	if once(&ld.id) {
-		q.Order = []byte(ld.req.Order.SourceID)
+		q.Order = ld.orderNumber()
 	}
 }
 

@@ -81,8 +81,7 @@ func (m *metrics) replied(decided time.Time) { m.reply.Observe(time.Since(decide
 
 // refused counts an error and returns it.
 func (m *metrics) refused(err error) error {
-	var e *wire.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*wire.Error](err); ok {
 		if c := m.ByKey[e.Key]; c != nil {
 			c.Inc()
 		}

@@ -133,8 +133,8 @@ func (in *input) told(p *part, why *wire.Error) *wire.Error {
 
 // toldAtEnd is told for the error that ends a redemption.
 func (co *checkout) toldAtEnd(err error) error {
-	var e *wire.Error
-	if core.AsShopper(co.C) == nil || !errors.As(err, &e) || len(co.Codes) == 0 {
+	e, ok := errors.AsType[*wire.Error](err)
+	if core.AsShopper(co.C) == nil || !ok || len(co.Codes) == 0 {
 		return err
 	}
 	if _, refused := coupon.RefusalOf(e.Key); !refused || e.Key == wire.KeyCapacity || e.ResourceType == "customer" {

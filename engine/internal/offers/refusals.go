@@ -33,8 +33,8 @@ func (co *checkout) failed(err error) error {
 // note remembers a refusal. Errors of other families are no decisions about a code, and
 // are counted by the metrics alone.
 func (co *checkout) note(op refusals.Operation, err error) {
-	var e *wire.Error
-	if !errors.As(err, &e) {
+	e, ok := errors.AsType[*wire.Error](err)
+	if !ok {
 		return
 	}
 	if info, ok := wire.Lookup(e.Key); !ok || info.Family != wire.FamilyRefusal {
