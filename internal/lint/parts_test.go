@@ -20,9 +20,9 @@ var forTests = map[string]string{
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin BringToEnd Change CheckBackup CheckDue CompareOnce Comparison " +
 		"EncodeErasures EndKeeper EndedKeySlot EraseTraces ErasureTag ForgetAll IsGone IsMember Listed MayVote MemberIn Named " +
 		"Note NoteKept OpenPlace OwesAnything OwesErasure PayErasures ReadErasures TellBackup WriteHistory",
-	"engine/internal/offers": "Answer Begin Command ComposeSale CustomerName Decide FindCustomer FindGiveBacks GoodsReturn Hashed HoldersDone IsStored " +
-		"LookUp MustLookAgain MustPropose NoteMissing OrderChange OrderOf OrderToChange Past Prepare Propose ReadAlone RuleOfTier " +
-		"Run SessionName Settle Slot SlotOfOrder Verdict",
+	"engine/internal/offers": "Action ActionCommit Answer Attempt Begin Command ComposeSale CustomerName Decide FindCustomer FindGiveBacks GoodsReturn Hashed HoldersDone " +
+		"NoteMissing OrderChange OrderOf OrderToChange Past Prepare Propose ReadAlone RuleOfTier " +
+		"Run SessionName Settle Slot SlotOfOrder",
 	"engine/internal/base": "FinishProject",
 	"engine/internal/due":  "Round",
 }

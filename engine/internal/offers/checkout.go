@@ -29,17 +29,17 @@ import (
 // where each payment changes the amounts of the codes that follow it.
 const AttemptsMax = 40
 
-// ErrReload reports that an attempt's input is stale. It never reaches a client.
-var ErrReload = errors.New("the loaded state is stale")
+// errReload reports that an attempt's input is stale. It never reaches a client.
+var errReload = errors.New("the loaded state is stale")
 
 // Action is the conclusion of an attempt.
 type Action int
 
 const (
 	ActionCommit  Action = iota // propose a command
-	ActionDecline               // the request is declined
-	ActionReplay                // repeat the response to an earlier request
-	ActionReport                // the evaluation is the result
+	actionDecline               // the request is declined
+	actionReplay                // repeat the response to an earlier request
+	actionReport                // the evaluation is the result
 )
 
 // operation loads and evaluates one kind of request.
@@ -113,18 +113,18 @@ func (co *checkout) decide(ctx context.Context, op operation) (reply shard.Reply
 	defer tracing.End(span, nil) // a declined code is not a failure
 	for range AttemptsMax {
 		switch action, err := op.Attempt(ctx); {
-		case err == ErrReload:
+		case err == errReload:
 		case err != nil:
 			return reply, true, err
-		case action == ActionReplay:
+		case action == actionReplay:
 			if reply, done, err := co.replay(co.receipt); done {
 				return reply, true, err
 			}
-		case action == ActionDecline:
+		case action == actionDecline:
 			check, _ := co.ev.refused()
 			return shard.Reply{Outcome: check.Outcome}, true, nil
 		default:
-			return reply, action == ActionReport, nil
+			return reply, action == actionReport, nil
 		}
 	}
 	return reply, true, co.errContended()
@@ -153,20 +153,20 @@ func (co *checkout) conclude(ctx context.Context) (Action, error) {
 	action := ActionCommit
 	switch check, _ := co.ev.refused(); {
 	case check != nil:
-		action = ActionDecline
+		action = actionDecline
 	case co.readOnly, co.quote && !slices.ContainsFunc(co.ev.chosen, (*part).takesMore):
-		action = ActionReport
+		action = actionReport
 	case !co.ev.someLeftOut():
 		return ActionCommit, nil
 	}
 	if co.onlyByTheClock() {
-		return 0, cmp.Or(co.tick(ctx), ErrReload)
+		return 0, cmp.Or(co.tick(ctx), errReload)
 	}
 	if err := co.confirm(ctx); err != nil {
 		return 0, err
 	}
 	if !co.consistent {
-		return 0, ErrReload
+		return 0, errReload
 	}
 	return action, nil
 }

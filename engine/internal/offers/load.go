@@ -125,10 +125,10 @@ func (ld *loader) load(ctx context.Context) error {
 	return reloadIf(ld.makeTierCodes(ctx))
 }
 
-// reloadIf returns ErrReload after a step that changed the state.
+// reloadIf returns errReload after a step that changed the state.
 func reloadIf(changed bool, err error) error {
 	if changed && err == nil {
-		return ErrReload
+		return errReload
 	}
 	return err
 }
@@ -157,7 +157,7 @@ func (ld *loader) checkLoaded(ctx context.Context) error {
 		if err := ld.E.core.CatLog.WaitApplied(ctx, need); err != nil {
 			return core.Replication(ld.C, err)
 		}
-		return ErrReload
+		return errReload
 	}
 	if err := reloadIf(ld.raiseOwed(ctx)); err != nil {
 		return err
@@ -175,7 +175,7 @@ func (ld *loader) confirm(ctx context.Context) error {
 		return err
 	}
 	if ld.E.core.Catalog.View().Index() != ld.View.Index() || ld.group != nil && ld.group.Log.Applied() != ld.applied {
-		return ErrReload
+		return errReload
 	}
 	return nil
 }

@@ -114,11 +114,11 @@ func (ld *loader) newestOf(who []coupon.ID) (seq uint64) {
 	return seq
 }
 
-// checkHistory returns ErrReload if a rule needs the customer's order history and it was not
+// checkHistory returns errReload if a rule needs the customer's order history and it was not
 // loaded, or has changed since.
 func (ld *loader) checkHistory() error {
 	if ld.earlier.asked && (!ld.earlier.known || ld.group != nil && ld.newestOf(ld.knownCustomer()) > ld.seen) {
-		return ErrReload
+		return errReload
 	}
 	return nil
 }

@@ -98,7 +98,7 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 		return 0, err
 	}
 	if r.hasReceipt() {
-		return ActionReplay, r.confirm(ctx)
+		return actionReplay, r.confirm(ctx)
 	}
 	if r.req.Past {
 		return ActionCommit, r.attemptPast(ctx)
@@ -118,7 +118,7 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	r.receipt = r.ev.repeats()
 	if r.hasReceipt() {
 		r.paid.repeated = true
-		return ActionReplay, r.confirm(ctx)
+		return actionReplay, r.confirm(ctx)
 	}
 	return r.conclude(ctx)
 }

@@ -41,7 +41,7 @@ func (co *checkout) takeOver(ctx context.Context) error {
 		if core.IsKey(err, wire.KeyOutcomeUnknown) { // nothing was redeemed
 			err = core.Fail(co.C, wire.KeyUnavailable, "The reservation of another cart could not be taken over; try again")
 		}
-		return cmp.Or(err, ErrReload)
+		return cmp.Or(err, errReload)
 	}
 	return nil
 }
