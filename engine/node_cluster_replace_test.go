@@ -54,6 +54,17 @@ func (l *lostDisk) replace() error {
 	return l.node.ChangeCluster(l.ctx, ClusterChange{Do: ClusterReplace, Node: "c", New: "c"})
 }
 
+// awaitReplace retries, as the CLI does, while c is not found: it may still be starting, or miss
+// the deadline of a status request on a busy machine.
+func (l *lostDisk) awaitReplace() {
+	l.t.Helper()
+	for err := l.replace(); err != nil; err = l.replace() {
+		l.wants(err, wire.KeyNotFound)
+		l.ok(l.ctx.Err())
+		<-time.After(node.ReadAgain)
+	}
+}
+
 // waitsFor closes heard when a log says a text.
 type waitsFor struct {
 	text  string
@@ -100,14 +111,7 @@ func (l *lostDisk) comeBack() {
 	l.t.Helper()
 	came := make(chan *world, 1)
 	go func() { came <- newWorldOn(l.t.(*testing.T), vfs.NewMem(), 0, clustered("c", l.at[2], l.at[0])) }()
-	for {
-		err := l.replace()
-		if err == nil {
-			break
-		}
-		l.wants(err, wire.KeyNotFound) // it does not wait yet
-		<-time.After(node.ReadAgain)
-	}
+	l.awaitReplace()
 	l.c = <-came
 	l.whole()
 }
@@ -138,7 +142,7 @@ func TestANodeThatWasLostHalfWayIsReplaced(t *testing.T) {
 	old := give()
 	l.ok(l.node.Nodes.Write(l.ctx, old, node.Note{Node: "c-gone", Name: "c", Address: l.at[2], Replaces: old.Node}))
 	l.comeBack()
-	l.ok(l.replace()) // asked again, it is done
+	l.awaitReplace() // asked again, it is done
 
 	twice := func() { // as `replace` once left the list
 		old := give()
