@@ -34,6 +34,12 @@ func TestDryRunsBeforeFinalize(t *testing.T) {
 			if report.Rejected != rejected {
 				t.Errorf("past order: %+v, want %d rejected", report, rejected)
 			}
+			const card = `[{"code":"CARD","type":"GIFT_VOUCHER","gift":{"amount":100},"pin":"482913"}]`
+			_, report, err = w.ImportFile(c.ctx, w.c, &ImportRequest{Format: FormatJSON, DryRun: true}, strings.NewReader(card))
+			w.ok(err)
+			if report.Rejected != rejected {
+				t.Errorf("card with a PIN: %+v, want %d rejected", report, rejected)
+			}
 		})
 	}
 }

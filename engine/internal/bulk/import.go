@@ -113,6 +113,9 @@ func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	if req.DryRun {
 		e.Jobs.Runner.Discard(name)
 		e.settleCampaigns(&c, i)
+		if err := e.checkImportFormat(ctx, c, i); err != nil {
+			return nil, nil, err
+		}
 		e.noteConditions(&c, studied.Report)
 		return nil, studied.Report, nil
 	}
@@ -316,6 +319,9 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		}
 		of := e.campaignFor(p, campaign, row)
 		says, err := e.checkRow(c, p, of, row)
+		if err == nil && row.PIN != "" {
+			err = e.core.CheckWrite(c, shard.PINVersion)
+		}
 		r := e.offers.ResolveText(p, row.Code, nil)
 		var l shard.Look
 		r.Look(&l)

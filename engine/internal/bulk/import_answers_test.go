@@ -235,10 +235,12 @@ func TestQuestionsWaitForOlderNodes(t *testing.T) {
 	w.hasAll(job.Params, "!questions", "!meanings", "!answers")
 	w.hasAll(accepted, `"column":"Done"`)
 	w.hasAll(w.Voucher("O-1").Metadata, "!7788")
-	answers := w.answersTo("", strings.ReplaceAll(file, "O-", "P-"), "empty", "skip it")
-	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
-	if err == nil || !strings.Contains(err.Error(), "older nodes") {
-		t.Error(err)
+	answers := newWorld(t, 1).answersTo("", strings.ReplaceAll(file, "O-", "P-"), "empty", "skip it")
+	for _, dry := range []bool{true, false} {
+		_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, DryRun: dry, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
+		if err == nil || !strings.Contains(err.Error(), "older nodes") {
+			t.Errorf("dry %t: %v", dry, err)
+		}
 	}
 }
 

@@ -6,7 +6,7 @@ import "context"
 // the same error, but never raises the active version.
 func (e *Core) RequireVersion(ctx context.Context, c *Call, need uint32) error {
 	if Proof(&c.Caller).Tries {
-		return e.CheckVersion(need)
+		return e.checkVersion(need)
 	}
 	return e.VersionFor(ctx, need)
 }
@@ -20,7 +20,7 @@ func (e *Core) CheckWrite(c *Call, need uint32) error {
 			return err
 		}
 	}
-	if err := e.CheckVersion(need); err != nil {
+	if err := e.checkVersion(need); err != nil {
 		return Replication(c, err)
 	}
 	return nil

@@ -18,7 +18,7 @@ func (e *Core) VersionFor(ctx context.Context, need uint32) error {
 	if need <= e.CatLog.Status().ActiveVersion {
 		return nil
 	}
-	if err := e.CheckVersion(need); err != nil {
+	if err := e.checkVersion(need); err != nil {
 		return err
 	}
 	for _, g := range e.Groups() {
@@ -29,8 +29,8 @@ func (e *Core) VersionFor(ctx context.Context, need uint32) error {
 	return nil
 }
 
-// CheckVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
-func (e *Core) CheckVersion(need uint32) error {
+// checkVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
+func (e *Core) checkVersion(need uint32) error {
 	if need > e.CatLog.Status().ActiveVersion && (len(e.Host.Nodes()) > 1 || need > e.Supports) {
 		return ErrOlderNodes
 	}

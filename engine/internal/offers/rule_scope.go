@@ -33,7 +33,7 @@ func (e *Offers) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, sc
 	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
 		return rules, nil
 	}
-	if err := e.core.VersionFor(ctx, scopeSince); err != nil {
+	if err := e.core.RequireVersion(ctx, c, scopeSince); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	members := map[string]json.RawMessage{}
