@@ -10,7 +10,7 @@ import (
 )
 
 // ImportHistory uploads the orders or redemptions that another system has exported, and a job writes them down as past. Of how it
-// takes Dates and Answers. Options: Key.
+// takes Dates, Answers and Map. Options: Key.
 func (c *Client) ImportHistory(ctx context.Context, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
 	return get[wire.Accepted](ctx, c, historyCall(file, how, opts))
 }
@@ -25,6 +25,9 @@ func (c *Client) TryHistory(ctx context.Context, file io.Reader, how wire.Import
 func historyCall(file io.Reader, how wire.ImportHints, opts []Option) *call {
 	q := changing(http.MethodPost, opts, "history", "importCSV")
 	q.upload, q.transfer, q.query = newUpload("history.csv", file), true, url.Values{}
+	for _, entry := range how.Map {
+		q.query.Add("map", entry)
+	}
 	for name, value := range map[string]string{"dates": how.Dates, "answers": how.Answers} {
 		if value != "" {
 			q.query.Set(name, value)

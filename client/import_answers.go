@@ -12,21 +12,34 @@ import (
 // ImportList is ImportCustomersCSV and its like with answers to the questions about the file, as wire.ImportHints has them. list is
 // customers, products or skus. Options: Key.
 func (c *Client) ImportList(ctx context.Context, list string, file io.Reader, answers string, opts ...Option) (*wire.Accepted, error) {
-	return get[wire.Accepted](ctx, c, listCall(list, file, answers, opts))
+	return c.ImportListWith(ctx, list, file, wire.ImportHints{Answers: answers}, opts...)
+}
+
+// ImportListWith is ImportList with a mapping. It uses how.Map and how.Answers. Options: Key.
+func (c *Client) ImportListWith(ctx context.Context, list string, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
+	return get[wire.Accepted](ctx, c, listCall(list, file, how, opts))
 }
 
 // TryList says what would come of ImportList, and which questions are open. It changes nothing.
 func (c *Client) TryList(ctx context.Context, list string, file io.Reader, answers string) (*wire.ImportReport, error) {
-	q := listCall(list, file, answers, nil)
+	return c.TryListWith(ctx, list, file, wire.ImportHints{Answers: answers})
+}
+
+// TryListWith is a dry run of ImportListWith.
+func (c *Client) TryListWith(ctx context.Context, list string, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
+	q := listCall(list, file, how, nil)
 	q.query.Set("dry", "true")
 	return get[wire.ImportReport](ctx, c, q)
 }
 
-func listCall(list string, file io.Reader, answers string, opts []Option) *call {
+func listCall(list string, file io.Reader, how wire.ImportHints, opts []Option) *call {
 	q := changing(http.MethodPost, opts, list, "importCSV")
 	q.upload, q.transfer, q.query = newUpload(list+".csv", file), true, url.Values{}
-	if answers != "" {
-		q.query.Set("answers", answers)
+	for _, entry := range how.Map {
+		q.query.Add("map", entry)
+	}
+	if how.Answers != "" {
+		q.query.Set("answers", how.Answers)
 	}
 	return q
 }

@@ -131,6 +131,9 @@ func (u *upload) into(create *wire.CampaignCreate) (err error) {
 func importCall(campaign string, file io.Reader, how wire.ImportHints, opts []Option) *call {
 	q := changing(http.MethodPost, opts, importPath(campaign, "importCSV")...)
 	q.upload, q.transfer, q.query = newUpload(cmp.Or(q.fileName, "codes.csv"), file), true, url.Values{}
+	for _, entry := range how.Map {
+		q.query.Add("map", entry)
+	}
 	for _, fix := range how.Fix {
 		q.query.Add("fix", fix)
 	}

@@ -16,7 +16,7 @@ type historyKeeper interface {
 // importHistoryCSV is POST /v1/history/importCSV: the orders or redemptions that another system has exported.
 func importHistoryCSV(x *exchange) error {
 	q := x.query()
-	dry, how := q.oneOf("dry", "true", "false") == "true", wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers")}
+	dry, how := q.oneOf("dry", "true", "false") == "true", wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers"), Map: q.texts("map")}
 	switch {
 	case q.err != nil:
 		return q.err

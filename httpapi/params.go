@@ -64,7 +64,8 @@ type query struct {
 func (x *exchange) query() *query {
 	q := &query{args: x.http.QueryArgs(), zone: func() *time.Location { return x.server.engine.Zone(x.call) }}
 	x.asked = q
-	if q.args.Len()-min(len(q.args.PeekMulti(repeated)), wire.FixesMax) > queryParamsMax {
+	repeats := min(len(q.args.PeekMulti("fix")), wire.FixesMax) + min(len(q.args.PeekMulti("map")), mapParamsMax)
+	if q.args.Len()-repeats > queryParamsMax {
 		q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A query can have at most %d parameters", queryParamsMax))
 		return q
 	}
@@ -81,15 +82,18 @@ func (x *exchange) query() *query {
 			}
 		case nearFilter(name) != "":
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is not known; did you mean "+strconv.Quote(nearFilter(name))+"?")
-		case name != repeated && len(q.args.PeekMulti(name)) > 1:
+		case !isRepeatable(name) && len(q.args.PeekMulti(name)) > 1:
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is given twice")
 		}
 	}
 	return q
 }
 
-// repeated is the one parameter that may be given several times.
-const repeated = "fix"
+// mapParamsMax is the number of mapping entries that do not count toward queryParamsMax.
+const mapParamsMax = 200
+
+// isRepeatable reports whether a parameter may occur several times.
+func isRepeatable(name string) bool { return name == "fix" || name == "map" }
 
 // nearFilter returns the parameter that a misspelt name was probably meant for, or "". Without
 // it a list would show the objects of all customers, and a redemption that was to be simulated

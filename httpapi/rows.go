@@ -25,12 +25,12 @@ func updateVouchers(x *exchange) error  { return x.rows(wire.AsyncVouchersUpdate
 func (x *exchange) rowsOrTrial(kind string, format engine.ImportFormat) error {
 	q := x.query()
 	dry := q.oneOf("dry", "true", "false") == "true"
-	answers := q.text("answers")
+	how := wire.ImportHints{Answers: q.text("answers"), Map: q.texts("map")}
 	switch {
 	case q.err != nil:
 		return q.err
-	case answers != "":
-		return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: dry, ImportHints: wire.ImportHints{Answers: answers}})
+	case how.Answers != "" || how.Map != nil:
+		return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: dry, ImportHints: how})
 	case !dry:
 		return x.rows(kind, format)
 	}

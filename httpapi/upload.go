@@ -42,12 +42,12 @@ func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 		From: q.text("from"), Answers: q.text("answers"), Amounts: q.oneOf("amounts", wire.AmountsMajor, wire.AmountsMinor),
 		Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY, wire.DatesYMD)}}
 	req.Drop, req.Skip = namesIn(q.text("drop")), namesIn(q.text("skip"))
-	req.Fix = q.texts("fix")
+	req.Fix, req.Map = q.texts("fix"), q.texts("map")
 	if q.err != nil {
 		return q.err
 	}
 	how := &req.ImportHints
-	req.ByJob = how.From+how.Amounts+how.Dates+how.Answers == "" && len(how.Drop)+len(how.Skip)+len(how.Fix) == 0
+	req.ByJob = how.From+how.Amounts+how.Dates+how.Answers == "" && len(how.Drop)+len(how.Skip)+len(how.Fix)+len(how.Map) == 0
 	return x.importFile(req)
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/questions"
 	"github.com/scrip-engine/scrip/internal/table"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -266,6 +267,9 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 	}
 	if err != nil {
 		return nil, err
+	}
+	if s.how != nil {
+		t.Rewrite(questions.Rewriter(t.Header(), s.how.Map))
 	}
 	header := (&ImportParams{Reading: s.how}).Meant(t.Header())
 	if key := s.key(header); key >= 0 {

@@ -61,8 +61,7 @@ type Studied struct {
 	// NoRoom: the report has a refusal, since there is no room for them.
 	NoRoom bool
 
-	spendable []string // what the gift cards can pay, in each currency
-	unread    []string // the columns for which rows cannot be read until they are dropped
+	unread []string // the columns for which rows cannot be read until they are dropped
 }
 
 // Study reads a spooled file once, before there is a job: how its cells are meant, and whether
@@ -73,10 +72,7 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 	if err != nil || q.Check == nil {
 		return out, err
 	}
-	if err := r.foreseeLosses(ctx, name, asked, seen, out); err != nil {
-		return nil, err
-	}
-	return out, r.foresee(ctx, name, asked, seen, out)
+	return out, r.foreseeLosses(ctx, name, asked, seen, out)
 }
 
 func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersSeen) (*Studied, error) {
@@ -87,16 +83,19 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	}
 	s.format = q.Format
 	t := newTally(q)
-	add := r.paced(ctx, t.add)
+	add := r.paced(ctx, t.previewing(t.add))
 	p := ImportParams{Format: q.Format, Reading: &q.Reading}
 	var learned map[string]wire.ImportAnswer
 	if q.Format == FormatJSON {
 		talk := questions.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // a list in JSON has no questions
+		talk.Map(q.Reading.Map)
+		p.Reading.Map = nil
 		talk.Read(p.Reading)
 		if err = s.studyJSON(&p, t, add); len(q.Reading.Fix) > 0 {
 			t.report.Refused = append(t.report.Refused, "corrections are only supported for CSV and spreadsheet files: edit the JSON instead")
 		}
 		TellQuestions(talk, &t.report)
+		talk.Report(&t.report, questions.Detection{})
 	} else {
 		learned, err = s.studyAsking(&p, t, add, r.paced(ctx, func(record) error { return nil }))
 	}
@@ -123,7 +122,6 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
 			out.LargestCard, out.OnCards = max(out.LargestCard, s.largest), out.OnCards+s.total
-			out.spendable = append(out.spendable, wire.Money(s.spendable, kind.currency))
 		}
 	}
 	return out, nil
@@ -288,6 +286,7 @@ func (s *source) openTable(read func(*table.Table) error) error {
 // table opens the file as rows of codes.
 func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Table, *wire.VoucherCSV) error) error {
 	return s.openTable(func(rows *table.Table) (err error) {
+		rows.Rewrite(questions.Rewriter(rows.Header(), how.Map))
 		s.watched.Rows, s.watched.header = rows, slices.Clone(rows.Header())
 		header, in := rows.Header(), wire.Rows(&s.watched)
 		if s.from, err = translate(header, rows, how); err != nil {
@@ -329,7 +328,7 @@ func (s *source) eachRow(codes *wire.VoucherCSV, yield func(record) error) error
 	for row := int64(1); ; row++ {
 		item, err := codes.Read()
 		var bad *wire.CSVError
-		rec := record{row: row, line: codes.Line(), item: item, bare: codes.Bare(), unseen: codes.UnseenBytes()}
+		rec := record{row: row, line: codes.Line(), item: withoutRedundantCap(item), bare: codes.Bare(), unseen: codes.UnseenBytes()}
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil

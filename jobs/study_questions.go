@@ -2,15 +2,10 @@ package jobs
 
 import (
 	"cmp"
-	"errors"
-	"io"
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
-	"github.com/scrip-engine/scrip/internal/origin"
 	"github.com/scrip-engine/scrip/internal/questions"
-	"github.com/scrip-engine/scrip/internal/table"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,7 +42,7 @@ func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, 
 		t.report.Notes = append(t.report.Notes, "skipped, because anyone who can see a code would see its PIN: "+strings.Join(leftOut, ", "))
 	}
 	TellQuestions(s.talk, &t.report)
-	s.watched.tellExamples(&t.report)
+	s.talk.Report(&t.report, t.detection(p.Reading))
 	return s.talk.Learned(), nil
 }
 
@@ -80,74 +75,11 @@ func TellQuestions(talk *questions.Talk, r *wire.ImportReport) {
 	}
 }
 
-// survey reads the columns that the reader does not know, and puts the questions about them. The files of other shop
-// systems have none.
-func (s *source) survey(q *Asked, pace func(record) error) (talk *questions.Talk, err error) {
-	err = s.openTable(func(rows *table.Table) error {
-		header := rows.Header()
-		talk = questions.NewTalk(ListOfCodes, header, q.Reading.Answers, q.Memory)
-		if from := q.Reading.From; wire.IsOfRejects(header) || from != nobodys && (from != "" || origin.Recognise(header) != nil) {
-			return nil
-		}
-		list, err := questions.OfCodes(header, q.Reading, q.Now)
-		if err != nil || !list.Needed() {
-			return err
-		}
-		for row := int64(1); ; row++ {
-			cells, err := rows.Read()
-			var bad *csvrows.Error
-			switch {
-			case errors.Is(err, io.EOF):
-				list.Ask(talk)
-				return nil
-			case err == nil:
-				list.Add(cells, rows.Line())
-			case !errors.As(err, &bad):
-				return err
-			}
-			if err := pace(record{row: row}); err != nil {
-				return err
-			}
-		}
-	})
-	return talk, err
-}
-
 // watched are rows of which somebody needs the cells besides the code that they become.
 type watched struct {
 	wire.Rows
-	cells    []string // of the row that was read last
-	header   []string
-	examples map[string]string // by the names in header
-}
-
-// exampleRowsMax is in how many rows an example of each column is looked for, and exampleBytesMax how long one is.
-const (
-	exampleRowsMax  = 50
-	exampleBytesMax = 40
-)
-
-// noteExamples keeps the cells of the last row for the columns that have none yet.
-func (w *watched) noteExamples() {
-	if w.examples == nil {
-		w.examples = map[string]string{}
-	}
-	for i, cell := range w.cells[:min(len(w.cells), len(w.header))] {
-		if name := strings.TrimSpace(w.header[i]); w.examples[name] == "" {
-			w.examples[name] = strings.Clone(cutText(strings.TrimSpace(wire.FromSheet(cell)), exampleBytesMax))
-		}
-	}
-}
-
-// tellExamples gives them to the columns that are read, and are no secret (Q4).
-func (w *watched) tellExamples(r *wire.ImportReport) {
-	for i := range r.Columns {
-		c := &r.Columns[i]
-		secret := slices.ContainsFunc(slices.Concat(r.Questions, r.Answered), func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionSecret && q.Column == c.Name })
-		if c.Field != "" && c.Field != wire.MeansPIN && !secret && !questions.IsSecret(c.Name) {
-			c.Example = w.examples[c.Name]
-		}
-	}
+	cells  []string // of the row that was read last
+	header []string
 }
 
 // Read satisfies wire.Rows.
@@ -167,9 +99,6 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 			rec.loses = losing(rec.item)
 		}
 		rec.byHand, rec.corrected = codes.Corrected(), codes.Corrected() || codes.Freed()
-		if t.check != nil && rec.row <= exampleRowsMax {
-			s.watched.noteExamples()
-		}
 		if t.check != nil && rec.item != nil && !rec.bare {
 			rec.doubt = cmp.Or(s.doubtOf(rec.item, codes), cardDoubt(rec.item))
 		}

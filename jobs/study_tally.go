@@ -193,7 +193,6 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 	case v.Discount != nil && v.Discount.AmountOff.Set:
 		t.addMoney("discounts", cmp.Or(v.Discount.Currency, how.Currency), v.Discount.AmountOff.Value)
 	case v.Discount != nil && v.Discount.FixedAmount.Set:
-		t.addMoney("discounts", cmp.Or(v.Discount.Currency, how.Currency), v.Discount.FixedAmount.Value)
 		if t.fixedPrices == 0 {
 			t.fixedExample = wire.Money(v.Discount.FixedAmount.Value, cmp.Or(v.Discount.Currency, how.Currency))
 		}

@@ -31,6 +31,11 @@ func tellQuestions(s *surface) {
 	if s.ok(err); len(report.Questions) != 1 {
 		s.Fatalf("%+v", report.Questions)
 	}
+	how := wire.ImportHints{Map: []string{"source_id=source_id", "Hinta=price"}}
+	mapped, err := s.c.TryListWith(s.ctx, "products", strings.NewReader(goods), how)
+	if s.ok(err); len(mapped.Preview) != 1 || !strings.HasPrefix(mapped.Preview[0].Money, "4.50 ") {
+		s.Errorf("preview: %+v", mapped.Preview)
+	}
 	job, err = s.c.ImportList(s.ctx, "products", strings.NewReader(goods), report.Questions[0].ID+"a")
 	s.ok(err)
 	_, err = s.c.Wait(s.ctx, job.AsyncActionID, nil)

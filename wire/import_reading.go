@@ -26,6 +26,9 @@ type ImportHints struct {
 	// Fix corrects single rows of a table of codes: FIVER:minimum_order_amount=20, line 7:skip. Before the colon stands the code or
 	// the line, and behind it FixOn, FixOff, FixSkip, FixShipping, FixUndo, or a column of the file or of the docs with its cell.
 	Fix []string `json:"fix,omitempty"`
+	// Map overrides rows of ImportReport.Mapping. Each entry is KEY=MEANING. In a job's ImportReading
+	// it holds only the entries that rewrite cells, which need format 4.
+	Map []string `json:"map,omitempty"`
 }
 
 // Skips reports a column whose codes are left out where they would lose what it says.
@@ -128,6 +131,26 @@ type ImportReport struct {
 	Differing *ImportDiffering `json:"differing,omitempty"`
 	// Losses has each column that codes of a table would come without, unless the request leaves these codes out.
 	Losses []ImportLoss `json:"losses,omitempty"`
+	// Mapping is the editable interpretation of a CSV or spreadsheet file.
+	Mapping []ImportMapping `json:"mapping,omitempty"`
+	// MappingErrors describes invalid entries of ImportHints.Map. They also appear in Refused.
+	MappingErrors []string `json:"mapping_errors,omitempty"`
+	// Preview shows the monetary value of a few codes, products or orders.
+	Preview []ImportRow `json:"preview,omitempty"`
+}
+
+// ImportMapping is a row of the mapping table. To change it, add Key=OPTION to ImportHints.Map.
+type ImportMapping struct {
+	Key     string `json:"key"` // COLUMN, COLUMN[VALUE] or @SETTING
+	Kind    string `json:"kind" enum:"column,value,setting"`
+	Column  string `json:"column,omitempty"`
+	Example string `json:"example,omitempty"`
+	Rows    int64  `json:"rows,omitempty"` // affected by a value or setting
+	// Means is the meaning in effect. In an open row it is a suggestion, and may be empty.
+	Means string `json:"means,omitempty"`
+	State string `json:"state" enum:"detected,mapped,saved,open"`
+	// Options is empty for a column that belongs to a known export format.
+	Options []string `json:"options,omitempty"`
 }
 
 // ImportLost is what a code cannot bring along.
@@ -213,6 +236,9 @@ type ImportRow struct {
 	Doubt string `json:"doubt,omitempty"`
 	// Loses is all that its code would come without.
 	Loses []ImportLost `json:"loses,omitempty"`
+	// OrderBefore and OrderAfter are the totals of a sample order without and with the code.
+	OrderBefore string `json:"order_before,omitempty"`
+	OrderAfter  string `json:"order_after,omitempty"`
 }
 
 // ImportCampaign is a campaign that codes of a file go to.

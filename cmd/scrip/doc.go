@@ -81,7 +81,8 @@
 //	publish.go             gives each customer a code
 //	import.go              codes from a file; import_try.go --dry-run, import_undo.go takes one back
 //	import_fixes.go        goes through its single rows, and takes corrections
-//	import_questions.go    asks about a list at the terminal, or prints the command that answers
+//	import_review.go       the interactive review before an import
+//	import_mapping.go      mapping flags, files and the table
 //	import_losses.go       asks whether codes come without a condition
 //	import_rows.go         other files, for customers.go and products.go
 //	history.go             files of orders and redemptions from before the shop moved here

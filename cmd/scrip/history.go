@@ -17,11 +17,9 @@ type historyCmd struct {
 }
 
 type historyImportCmd struct {
-	connection
+	listFlags
 	File      string `arg:"" help:"CSV or .xlsx file of orders or redemptions from Shopify, WooCommerce, Magento, Stripe, Voucherify or your own system."`
-	DryRun    bool   `help:"Preview the column mapping and results without changing anything."`
 	Dates     string `help:"Date order, if the file is ambiguous: dmy or mdy." enum:",dmy,mdy" default:""`
-	Answers   string `help:"Answers to the import questions, such as 4821b-0937a. In a terminal, you are prompted for missing answers."`
 	Customers string `help:"For Voucherify orders: the customer export, with id and source_id." placeholder:"FILE"`
 }
 
@@ -49,15 +47,9 @@ func (c *historyImportCmd) Run(a *app) (err error) {
 			command += " --" + flag[0] + " " + quoted(flag[1])
 		}
 	}
-	try := trial(func(answers string) (*wire.ImportReport, error) {
-		return cl.TryHistory(a.ctx, sent, wire.ImportHints{Dates: c.Dates, Answers: answers})
-	}).from(sent)
-	if c.DryRun {
-		return tryRows(a, try, c.Answers, command+" --dry-run")
-	}
-	return importAsking(a, cl, try, c.Answers, command, c.File, func(answers string) (*wire.Accepted, error) {
-		return cl.ImportHistory(a.ctx, sent, wire.ImportHints{Dates: c.Dates, Answers: answers})
-	})
+	hints := func() wire.ImportHints { return wire.ImportHints{Dates: c.Dates, Answers: c.Answers, Map: c.Map} }
+	try := trial(func() (*wire.ImportReport, error) { return cl.TryHistory(a.ctx, sent, hints()) }).from(sent)
+	return c.importRows(a, cl, try, command, c.File, func() (*wire.Accepted, error) { return cl.ImportHistory(a.ctx, sent, hints()) })
 }
 
 // withCustomers is the file with the shop's own ids of its customers.

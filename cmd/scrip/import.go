@@ -19,6 +19,7 @@ import (
 
 type importCmd struct {
 	connection
+	mappingFlags
 	File     string   `arg:"" help:"CSV, Excel (.xlsx) or JSON file of codes, or - for standard input."`
 	Campaign string   `help:"Name or ID of the target campaign. If omitted, codes join the campaigns named in the file or are standalone."`
 	DryRun   bool     `help:"Preview the column mapping and results without creating anything."`
@@ -27,7 +28,6 @@ type importCmd struct {
 	Dates    string   `help:"Date order: dmy, mdy or ymd." enum:",dmy,mdy,ymd" default:""`
 	Drop     []string `help:"Import the codes without this column's data. Repeatable." placeholder:"COLUMN" sep:"none"`
 	Skip     []string `help:"Skip codes that would lose this column's data. Repeatable." placeholder:"COLUMN" sep:"none"`
-	Answers  string   `help:"Answers to the import questions, such as 4821b-0937a. In a terminal, you are prompted for missing answers."`
 	Fix      []string `help:"Correct a row without editing the file: CODE:column=value, CODE:off, CODE:on, CODE:skip, CODE:free_shipping or CODE:undo. You can use 'line 7' instead of a code. Repeatable." placeholder:"CODE:WHAT" sep:"none"`
 	Create   string   `help:"Create the campaign from this JSON file if it does not exist." placeholder:"FILE"`
 	Again    bool     `help:"Reimport a file, for example after deleting its codes or undoing the import."`
@@ -55,14 +55,17 @@ func (c *importCmd) Run(a *app) (err error) {
 	if err != nil {
 		return err
 	}
-	try := c.trial(a, cl, create, file)
+	if err := c.load(); err != nil {
+		return err
+	}
+	try := c.saving(c.trial(a, cl, create, file))
 	if c.DryRun {
 		return c.try(a, try)
 	}
-	if c.Answers, err = a.interview(try, c.Answers, c); err == nil {
+	if err = a.review(try, &c.mappingFlags, c); err == nil {
 		err = c.send(a, cl, create, file, try)
 	}
-	a.sayResuming(err, c.command(), c.Answers)
+	a.sayResuming(err, c.command())
 	return err
 }
 
@@ -109,7 +112,8 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 		}
 		if job.Questions != nil && !a.json {
 			a.say("The codes were created with these questions unanswered:")
-			a.sayQuestions(*job.Questions, c.Answers, "scrip import undo "+done.ID, c.command())
+			a.sayQuestions(*job.Questions)
+			a.say("To undo the import and review its mapping, run:\n  scrip import undo %s%s\n  %s --dry-run%[2]s", done.ID, a.connectionFlags(), c.command())
 		}
 		return c.report(a, cl, done, metadata)
 	}
@@ -314,7 +318,7 @@ func (c *importCmd) report(a *app, cl *client.Client, job *wire.AsyncAction, met
 		if r.Rejects == "" {
 			r.Rejects = c.File + ".rejects.csv"
 		}
-		calm := a.asks() || c.Answers != "" || c.Fix != nil // a program of the first releases learns of them by the exit code
+		calm := a.asks() || c.flags() != "" || c.Fix != nil // a program of the first releases learns of them by the exit code
 		var by map[string]int64
 		if by, unwritten = saveRejects(a, cl, job.ID, r.Rejects, calm); unwritten != nil {
 			r.Rejects, unwritten = "", fmt.Errorf("%w; rerun the command with --rejects FILE to save them; nothing is imported twice", unwritten)

@@ -225,7 +225,11 @@ func worthWords(row *wire.ImportRow) string {
 	}
 	add(!v.Active.Or(true), "disabled")
 	add(v.Gift != nil, "a card with %s", row.Money)
+	if card := v.LoyaltyCard; card != nil {
+		add(true, "a card with %d points", card.Balance.Or(card.Points.Value))
+	}
 	if d := v.Discount; d != nil {
+		add(d.FixedAmount.Set, "a fixed price")
 		add(d.AmountOff.Set, "%s off", row.Money)
 		oneFree := d.PercentOff.Value == 100_00 && d.AggregatedQuantityLimit.Or(0) == 1
 		add(d.PercentOff.Set && !oneFree, "%g %% off", float64(d.PercentOff.Value)/100)

@@ -14,8 +14,8 @@ import (
 // listFlags are those of a file whose rows are objects.
 type listFlags struct {
 	connection
-	DryRun  bool   `help:"Preview the column mapping and results without changing anything."`
-	Answers string `help:"Answers to the import questions, such as 4821b-0937a. In a terminal, you are prompted for missing answers."`
+	DryRun bool `help:"Preview the column mapping and results without changing anything."`
+	mappingFlags
 }
 
 // run uploads a list of customers, products or SKUs and follows the job, or tries it. verb is the command without its file.
@@ -30,25 +30,28 @@ func (c *listFlags) run(a *app, list, verb, path string) (err error) {
 		return usage(err)
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	try := trial(func(answers string) (*wire.ImportReport, error) { return cl.TryList(a.ctx, list, file, answers) }).from(file)
-	command := verb + " " + quoted(path)
-	if c.DryRun {
-		return tryRows(a, try, c.Answers, command+" --dry-run")
-	}
-	return importAsking(a, cl, try, c.Answers, command, path, func(answers string) (*wire.Accepted, error) { return cl.ImportList(a.ctx, list, file, answers) })
+	hints := func() wire.ImportHints { return wire.ImportHints{Answers: c.Answers, Map: c.Map} }
+	try := trial(func() (*wire.ImportReport, error) { return cl.TryListWith(a.ctx, list, file, hints()) }).from(file)
+	return c.importRows(a, cl, try, verb+" "+quoted(path), path, func() (*wire.Accepted, error) { return cl.ImportListWith(a.ctx, list, file, hints()) })
 }
 
-// importAsking asks what is open about the file at path, sends it, and follows its job. command is the one that takes answers.
-func importAsking(a *app, cl *client.Client, try trial, answers, command, path string, send func(answers string) (*wire.Accepted, error)) error {
-	answers, err := a.interview(try, answers, nil)
-	if err != nil {
-		a.sayResuming(err, command, answers)
+// importRows previews the file at path, or reviews it, sends it and follows its job.
+func (c *listFlags) importRows(a *app, cl *client.Client, try trial, command, path string, send func() (*wire.Accepted, error)) error {
+	if err := c.load(); err != nil {
 		return err
 	}
-	job, err := send(answers)
+	try = c.saving(try)
+	if c.DryRun {
+		return tryRows(a, try, command+" --dry-run"+c.flags())
+	}
+	if err := a.review(try, &c.mappingFlags, nil); err != nil {
+		a.sayResuming(err, command+c.flags())
+		return err
+	}
+	job, err := send()
 	if isRefusedFile(err) && !a.json {
-		if r, also := try(answers); also == nil { // the refusal is told in any case
-			a.sayQuestions(r.Questions, answersIn(r), command)
+		if r, also := try(); also == nil { // err is reported in any case
+			a.sayUnresolved(r, command+c.flags())
 		}
 	}
 	if err != nil {
@@ -56,7 +59,7 @@ func importAsking(a *app, cl *client.Client, try trial, answers, command, path s
 	}
 	if a.tellRead(job); job.Questions != nil && !a.json {
 		a.say("The rows are imported with these questions unanswered:")
-		a.sayQuestions(*job.Questions, answers, command)
+		a.sayQuestions(*job.Questions)
 	}
 	return followRows(a, cl, job, path)
 }
@@ -68,15 +71,23 @@ func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) erro
 		return err
 	}
 	rejects, unwritten := "", error(nil)
+	var by map[string]int64
 	if done.Result.FailedCount > 0 {
 		rejects = path + ".rejects.csv" // with what is wrong with each row
-		if unwritten = writeRejects(a, cl, done.ID, rejects); unwritten != nil {
+		if by, unwritten = saveRejects(a, cl, done.ID, rejects, false); unwritten != nil {
 			rejects = ""
 		}
 	}
 	show := func(t *table) {
-		t.field("Done", done.Result.DoneCount)
-		t.field("Failed", done.Result.FailedCount)
+		var partial int64
+		if done.Type == wire.AsyncHistoryImport {
+			partial = by[wire.KeyNotFound]
+		}
+		t.field("Done", done.Result.DoneCount+partial)
+		if partial > 0 {
+			t.field("With unknown codes", partial)
+		}
+		t.field("Failed", done.Result.FailedCount-partial)
 		t.field("Rejects file", rejects)
 	}
 	if err := errors.Join(a.show(done, show), unwritten); err != nil {
@@ -89,17 +100,19 @@ func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) erro
 }
 
 // tryRows shows what the server would make of such a file.
-func tryRows(a *app, try trial, answers, command string) error {
-	r, err := try(answers)
+func tryRows(a *app, try trial, command string) error {
+	r, err := try()
 	if err != nil {
 		return err
 	}
-	defer a.sayQuestions(r.Questions, answersIn(r), command)
+	defer a.sayUnresolved(r, command)
 	return showTried(a, r, func(t *table) {
-		t.field("Changes", r.Rows-r.Rejected)
-		t.field("Rejected", r.Rejected)
+		t.field("Changes", importedRows(r))
+		t.field("Rejected", r.Rows-importedRows(r))
 		for _, one := range r.Objects {
-			t.row("as", string(one))
+			if r.Preview == nil {
+				t.row("as", string(one))
+			}
 		}
 		showRejects(t, r)
 	})

@@ -15,14 +15,14 @@ import (
 )
 
 func (c *importCmd) hints() wire.ImportHints {
-	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip, Answers: c.Answers, Fix: c.Fix}
+	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip, Answers: c.Answers, Fix: c.Fix, Map: c.Map}
 }
 
 // trial asks what the server would make of the file.
 func (c *importCmd) trial(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker) trial {
-	return trial(func(answers string) (*wire.ImportReport, error) {
+	return trial(func() (*wire.ImportReport, error) {
 		how := c.hints()
-		if how.Answers = answers; create == nil {
+		if create == nil {
 			return cl.TryImport(a.ctx, c.Campaign, file, how)
 		}
 		plain := *create
@@ -33,7 +33,7 @@ func (c *importCmd) trial(a *app, cl *client.Client, create *wire.CampaignCreate
 
 // try shows it.
 func (c *importCmd) try(a *app, try trial) error {
-	r, err := try(c.Answers)
+	r, err := try()
 	if err != nil {
 		return err
 	}
@@ -48,29 +48,20 @@ func (c *importCmd) try(a *app, try trial) error {
 
 // saySettling prints the commands that settle what a report leaves open.
 func (c *importCmd) saySettling(a *app, r *wire.ImportReport) {
-	if refused := strings.Join(r.Refused, " "); asksOfColumns(r.Questions) || !choices.MatchString(refused) && len(r.Questions) > 0 {
-		a.sayQuestions(r.Questions, answersIn(r), c.command())
-	} else {
-		c.printCommands(a, refused)
+	if !a.sayUnresolved(r, c.command()) {
+		c.printCommands(a, strings.Join(r.Refused, " "))
 	}
 }
 
 // showTried shows what is the same for every file, and what sums says of one that would be imported.
 func showTried(a *app, r *wire.ImportReport, sums func(*table)) error {
 	err := a.show(r, func(t *table) {
-		for _, col := range r.Columns {
-			t.row(col.Name, "→ "+orNothing(col.Field), col.Form)
+		showMapping(t, r)
+		if unresolved(r) != nil && len(r.Refused) > 0 && r.MappingErrors == nil {
+			return // the open rows explain the rejection
 		}
-		t.blank()
 		for _, note := range r.Notes {
 			t.row(note)
-		}
-		for _, q := range r.Answered {
-			for _, one := range q.Answers {
-				if q.Kind != wire.QuestionCommon && strings.Contains(q.Answer, one.ID) {
-					t.row("Answer "+q.ID+one.ID, q.Text+" "+one.Text)
-				}
-			}
 		}
 		t.field("Rows", r.Rows)
 		if len(r.Refused) == 0 {
@@ -88,13 +79,6 @@ func showTried(a *app, r *wire.ImportReport, sums func(*table)) error {
 
 // errRefusedFile ends a dry run of a file that an import would refuse. The reasons were told.
 var errRefusedFile = errors.New("the file would be rejected")
-
-func orNothing(field string) string {
-	if field == "" {
-		return "nothing"
-	}
-	return field
-}
 
 func showSums(t *table, r *wire.ImportReport) {
 	t.field("Codes", r.Codes)
@@ -115,9 +99,6 @@ func showSums(t *table, r *wire.ImportReport) {
 	t.field("Uses left", uses)
 	for i := range r.Campaigns {
 		t.field("Campaign", campaignWords(&r.Campaigns[i]))
-	}
-	for i := range r.First {
-		t.row("as "+r.First[i].Code, termsOf(&r.First[i]))
 	}
 	showRejects(t, r)
 }
@@ -161,24 +142,13 @@ func sumOf(sum string) string {
 	return "together " + sum
 }
 
-// termsOf says a code in JSON, but for its text.
-func termsOf(v *wire.VoucherImport) string {
-	rest := *v
-	rest.Code = ""
-	text, err := wire.Compact(&rest)
-	if err != nil {
-		return err.Error()
-	}
-	return text
-}
-
 // advise prints the commands that settle what the server could not know. A dry run has all of it, and a job only the
 // beginning of its reasons.
 func (c *importCmd) advise(a *app, try trial, refusal error) {
 	if a.json || !isRefusedFile(refusal) {
 		return
 	}
-	if r, err := try(c.Answers); err == nil {
+	if r, err := try(); err == nil {
 		c.saySettling(a, r)
 	} else { // the refusal is told in any case
 		c.printCommands(a, refusal.Error())
@@ -224,9 +194,6 @@ func (c *importCmd) printCommands(a *app, text string) {
 		a.say("%sone of these:", intro)
 	}
 	for _, way := range ways {
-		if c.Answers != "" {
-			way = " --answers " + quoted(c.Answers) + way
-		}
 		a.say("  %s%s%s", c.command(), way, drop)
 	}
 }
@@ -239,7 +206,7 @@ func unquoted(word string) string {
 	return strings.ReplaceAll(word[1:len(word)-1], `'\''`, "'")
 }
 
-// command is this one without its answers.
+// command returns the equivalent command line.
 func (c *importCmd) command() string { return "scrip import " + quoted(c.File) + c.said() }
 
 // said is what the command line had besides the file.
@@ -261,7 +228,7 @@ func (c *importCmd) said() (text string) {
 	for _, fix := range c.Fix {
 		text += " --fix " + quoted(fix)
 	}
-	return text
+	return text + c.flags()
 }
 
 // quoted is a word that a shell takes as it is.

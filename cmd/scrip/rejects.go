@@ -15,15 +15,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// writeRejects writes the rows that a job did not carry out: the row of the file,
-// the code, the reason, which is an error key, and a sentence. The file is replaced
-// whole. It says each kind of reason once.
-func writeRejects(a *app, cl *client.Client, job, path string) error {
-	_, err := saveRejects(a, cl, job, path, false)
-	return err
-}
-
-// saveRejects is writeRejects that counts the rows by their reason. With calm it says nothing of codes that were there already.
+// saveRejects writes the rows that a job rejected to path and counts them by reason. With calm, codes
+// that already existed are not printed.
 func saveRejects(a *app, cl *client.Client, job, path string, calm bool) (by map[string]int64, _ error) {
 	var text, told bytes.Buffer
 	if err := cl.RejectsCSV(a.ctx, job, wire.NewCellWriter(&text)); err != nil {

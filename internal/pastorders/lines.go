@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -42,7 +43,12 @@ func (o *Order) addCode(c Code) {
 
 // addLine adds the goods of a row that has one line of its order.
 func (r *row) addLine(o *Order) {
-	if o.Bad != "" || r.get(quantity) == "" {
+	if o.Bad != "" || r.get(quantity) == "" && !r.sumsLines() {
+		return
+	}
+	if strings.HasPrefix(spelling.ASCII(r.get(quantity)), "-") && !r.has(total, gross) {
+		r.creditNotes++
+		r.wrong(o, quantity, r.get(quantity), ", so this is a credit note and is not imported. Record it as a refund of the original order")
 		return
 	}
 	n, whole := r.units(o, quantity, r.get(quantity))
@@ -51,11 +57,17 @@ func (r *row) addLine(o *Order) {
 		o.addItem(r.get(itemID), r.get(itemName), n, r.money(o, lineTotal, r.get(lineTotal)))
 	case whole && r.get(price) != "":
 		o.addItem(r.get(itemID), r.get(itemName), n, n*r.money(o, price, r.get(price)))
+	case r.sumsLines():
+		o.fail(r.line, "the line amount cannot be calculated: it needs a price and a whole quantity of at most 9000, or a column mapped to items.amount")
+	}
+	if r.sumsLines() && coupon.CheckAmount(o.lineSum) != nil {
+		o.fail(r.line, "the order total is outside the allowed range for amounts")
 	}
 }
 
 // addItem keeps a line. Of an order with too many none is kept: a part of them would have the whole discount.
 func (o *Order) addItem(id, name string, quantity, amount int64) {
+	o.lineSum += amount
 	if o.TooLong = o.TooLong || len(o.Items) == coupon.OrderItemsMax; o.TooLong {
 		o.Items = nil
 		return

@@ -2,7 +2,6 @@ package pastorders
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,18 +35,6 @@ func listPlaces(header []string) map[field][]int {
 	return places
 }
 
-// FieldsOfList says what each column is by its name; nil for the export of a known system.
-func FieldsOfList(header []string) []string {
-	if formatOf(header) != nil {
-		return nil
-	}
-	fields := make([]string, len(header))
-	for what, places := range listPlaces(header) {
-		fields[places[0]] = string(what)
-	}
-	return fields
-}
-
 // lacks names the columns without which a list has no orders that count.
 func lacks(places map[field][]int) (names []string) {
 	if places[number] == nil {
@@ -65,19 +52,14 @@ func lacks(places map[field][]int) (names []string) {
 // beList reads the header of a file that is of no known format.
 func (f *File) beList() error {
 	f.format, f.places = &format{title: "a list of orders", list: true}, listPlaces(f.header)
-	for _, m := range f.options.Meanings {
-		at := slices.IndexFunc(f.header, func(name string) bool { return strings.TrimSpace(name) == m.Column })
-		maps.DeleteFunc(f.places, func(_ field, places []int) bool { return places[0] == at })
-		if at >= 0 && m.Means != wire.MeansNote {
-			f.places[field(m.Means)] = []int{at}
-		}
-	}
+	f.format.minor = f.options.Amounts == wire.AmountsMinor
+	f.applyMeanings()
 	if missing := lacks(f.places); missing != nil {
 		var known []string
 		for i := range formats {
 			known = append(known, fmt.Sprintf("%s (%s)", formats[i].title, strings.Join(formats[i].proof, ", ")))
 		}
-		return refuse("The header matches no known export format. For a generic order file, add the columns %s. Known formats and their columns: %s",
+		return refuse("The header matches no known export format. For a generic order file, add or map the columns %s. Known formats and their columns: %s",
 			strings.Join(missing, ", "), strings.Join(known, "; "))
 	}
 	for _, at := range slices.Concat(f.places[total], f.places[gross]) {
@@ -132,7 +114,7 @@ func (f *File) listNotes() (notes []string) {
 	if !f.has(status) {
 		notes = append(notes, "the file has no status: its orders count as paid")
 	}
-	if !f.has(total, gross) {
+	if !f.has(total, gross) && !f.sumsLines() {
 		notes = append(notes, "the file has no total: a return refunds nothing")
 	}
 	unread := slices.Clone(f.header)

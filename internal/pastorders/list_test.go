@@ -31,7 +31,7 @@ Lfd. Nr.;Bestellnr.;Datum;E-Mail;Gutscheincode;Rabatt;Gesamt;Status;Filiale
 	reads(t, "No,Order no,Date,Customer,Total,Cancelled,Discount %\n1,A,2025-03-01,ann@x.example,5.00,no,10\n2,B,2025-03-01,Bob,5.00,x,\n",
 		"A 2025-02-28T23:00 PAID ann@x.example 500-0 EUR", "B 2025-02-28T23:00 CANCELED  500-0 EUR")
 	reads(t, "Receipt,Date,Email,Coupon,Discount\n1,2025-03-01,ann@x.example,TEA,1.00\n", "1 2025-02-28T23:00 PAID ann@x.example 100-100 EUR unclear {TEA 100 false 0}")
-	reads(t, "Order,Day,Total\n1,2025-03-01,5.00\n", "The header matches no known export format. For a generic order file, add the columns Email or Customer number.…")
+	reads(t, "Order,Day,Total\n1,2025-03-01,5.00\n", "The header matches no known export format. For a generic order file, add or map the columns Email or Customer number.…")
 }
 
 // Without this a return refunds a hundred times what was paid, or an order has the amount of its first line.

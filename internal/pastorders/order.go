@@ -34,7 +34,8 @@ type Order struct {
 	// Bad says why the order cannot be read.
 	Bad string `json:"bad,omitempty"`
 
-	said [5]string // cells of its first row, for agrees
+	lineSum int64     // of all lines, even if TooLong
+	said    [5]string // cells of its first row, for agrees
 }
 
 // Code is what was redeemed on an order.
@@ -158,5 +159,7 @@ func (r *row) readMoney(o *Order, is state) {
 	if o.Refunded = min(o.Refunded+r.money(o, refunded, back), paid); is.refunded {
 		o.Refunded = paid
 	}
-	o.Unclear = o.Unclear || r.format.list && !r.has(total, gross) || o.Refunded == 0 && (is.partly || is.refunded)
+	// The sum of the lines is not known yet, so a refund cannot be deducted from it.
+	summed := r.sumsLines() && !is.refunded && r.money(o, refunded, back) == 0
+	o.Unclear = o.Unclear || r.format.list && !r.has(total, gross) && !summed || o.Refunded == 0 && (is.partly || is.refunded)
 }

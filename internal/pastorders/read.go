@@ -22,6 +22,8 @@ type Options struct {
 	// Amounts and Meanings are what was answered about a list that no known system has written.
 	Amounts  string
 	Meanings []wire.ColumnMeaning
+	Generic  bool // do not detect export formats
+	SumLines bool // in a file without totals, an order's amount is the sum of its lines
 }
 
 // File is a list whose columns are known.
@@ -34,11 +36,12 @@ type File struct {
 	// witness is a date that tells which number is the month; "" for none.
 	witness string
 	// unitTold says that a list has told in which unit its money is. Until then unitOpen asks for it, if that matters.
-	unitTold  bool
-	unitOpen  string
-	rollbacks rollbacks
-	notes     []string
-	doubts    []wire.Doubt
+	unitTold    bool
+	unitOpen    string
+	rollbacks   rollbacks
+	creditNotes int
+	notes       []string
+	doubts      []wire.Doubt
 }
 
 // IsHeader reports the header of a file that Open reads.
@@ -56,7 +59,7 @@ func Open(open func() (*table.Table, error), o Options) (*File, error) {
 		return nil, err
 	}
 	f := &File{open: open, options: o, header: slices.Clone(t.Header()), places: map[field][]int{}}
-	if f.format = formatOf(f.header); f.format == nil {
+	if f.format = formatOf(f.header); f.format == nil || o.Generic {
 		err = f.beList()
 	} else {
 		err = f.beExport()
@@ -72,13 +75,8 @@ func (f *File) beExport() error {
 	if f.format.utc {
 		f.options.Zone = time.UTC
 	}
-	for _, columns := range [...]map[field][]string{added, f.format.columns} {
-		for what, names := range columns {
-			for _, name := range names {
-				f.places[what] = append(f.places[what], find(f.header, name)...)
-			}
-		}
-	}
+	f.places = f.format.placesIn(f.header)
+	f.applyMeanings()
 	return f.checkHeader()
 }
 
@@ -199,6 +197,9 @@ func (f *File) Each(yield func(*Order) error) error {
 		if o.Bad == "" && o.Customer == (wire.Person{}) {
 			nobodys++
 		}
+		if f.sumsLines() {
+			o.Amount = max(o.Amount, o.lineSum)
+		}
 		whole := o
 		o = nil
 		return yield(whole)
@@ -248,6 +249,9 @@ func (f *File) counted(left, nobodys int) []string {
 	}
 	if left > 0 {
 		notes = append(notes, fmt.Sprintf("rows skipped (failed, draft, rolled back or without a code): %d", left))
+	}
+	if f.creditNotes > 0 {
+		notes = append(notes, fmt.Sprintf("credit notes, which are not imported: %d", f.creditNotes))
 	}
 	if nobodys > 0 {
 		notes = append(notes, fmt.Sprintf("orders without a customer: %d", nobodys))

@@ -1,6 +1,6 @@
-// Package questions finds out what has to be asked about a list, and what the answers mean. Each column is known, or it is
-// a note, or it is an open question: one that could change what a code is worth. The form of its cells decides, and the words of
-// package vocabulary.
+// Package questions builds the mapping table of an import and compiles mappings and answers into
+// instructions for the readers. An unknown column that could change a code's value raises a
+// question, which is an open row of the table. Question IDs are released API.
 //
 //   - Q1 A column for which the reader would refuse a cell that was seen is asked about.
 //   - Q2 The id of a question follows from its column and its answers, and not from counts or from the order of rows. An answer
@@ -14,6 +14,11 @@
 //
 // # Files
 //
+//	mapping.go   parses, validates and saves mapping entries
+//	fields.go    the available meanings and settings
+//	compile.go   turns entries into reader instructions and cell rewrites
+//	table.go     the mapping table
+//	preview.go   the meanings of values, and sample orders
 //	survey.go    what is noted of the cells of each column
 //	form.go      whether they are days, numbers, people, a few words
 //	rule.go      which columns of a list of codes get a question, and which the common one

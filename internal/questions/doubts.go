@@ -1,6 +1,7 @@
 package questions
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,7 +32,11 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 		if d.Rows > 0 && again {
 			break // the rows may be others by that answer
 		}
-		if slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == d.Kind }) || d.Rows > 0 && t.waitsFor(d.Kind) {
+		mapped := t.Setting(d.Kind)
+		if mapped != "" && d.Kind != wire.QuestionTwice { // only duplicates depend on the rows
+			continue
+		}
+		if slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == d.Kind }) || d.Rows > 0 && mapped == "" && t.waitsFor(d.Kind) {
 			continue
 		}
 		q := &question{id: t.doubts[d.Kind], kind: d.Kind, doubt: &d}
@@ -43,31 +48,15 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 		key := t.key(fmt.Sprintf("%s %s %t", d.Kind, t.header, wire.FormOf(d.Cell).Fraction), "")
 		if t.hear(q) {
 			t.learn(key, q.kind, wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means})
-		} else if at := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == t.memory[key].Means }); at >= 0 {
-			q.chosen, q.remembered = q.choices[at:at+1], true
+		} else if at := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == cmp.Or(mapped, t.memory[key].Means) }); at >= 0 {
+			q.chosen, q.remembered = q.choices[at:at+1], mapped == ""
 		}
 		if q.chosen == nil {
 			continue
 		}
-		switch means := q.chosen[0].Means; d.Kind {
-		case wire.QuestionAmounts:
-			how.Amounts = means
-		case wire.QuestionDates:
-			how.Dates = means
-		case wire.QuestionBalance:
-			how.NoBalance = means
-		case wire.QuestionLimit:
-			how.NoLimit = means
-		case wire.QuestionZero:
-			how.ZeroLimit = means
-		case wire.QuestionGives:
-			how.NoKind = means
-		case wire.QuestionLimited:
-			how.Limited = means
-		case wire.QuestionMinus:
-			how.Minus = means
-		case wire.QuestionTwice:
-			how.Outdated = d.Lines[means]
+		applySetting(how, d.Kind, q.means())
+		if d.Kind == wire.QuestionTwice {
+			how.Outdated = d.Lines[q.means()]
 		}
 		again = true
 	}
@@ -155,7 +144,7 @@ func (t *Talk) isRead(c *column) bool {
 
 // Remembered reports that the answer to the question of a kind is that of an earlier list.
 func (t *Talk) Remembered(kind string) bool {
-	return slices.ContainsFunc(t.put, func(q *question) bool { return q.doubt != nil && q.kind == kind && q.remembered })
+	return t.entry(target{setting: kind}).saved || slices.ContainsFunc(t.put, func(q *question) bool { return q.doubt != nil && q.kind == kind && q.remembered })
 }
 
 // hasRemarks reports a column of text that may say something of single codes. Greetings and people do not.

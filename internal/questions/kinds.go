@@ -24,7 +24,7 @@ var kindMeans = map[string]string{
 // It reports that how has changed.
 func (t *Talk) putKind(d *wire.Doubt, how *wire.ImportReading) (again bool) {
 	word := wire.CellValue(d.Cell)
-	if slices.ContainsFunc(t.put, func(q *question) bool {
+	if t.entry(valueTarget(d.Column, word)).means != "" || slices.ContainsFunc(t.put, func(q *question) bool {
 		return q.kind == d.Kind && q.doubt.Column == d.Column && wire.CellValue(q.doubt.Cell) == word
 	}) {
 		return false

@@ -42,7 +42,7 @@ func OfObjects(table *heading.Table, needs, header []string) *Objects {
 // Ask puts the questions about the list, once all rows are added, and says in how what follows.
 func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 	t.survey = &l.Survey
-	rest := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field != "" })
+	rest := slices.DeleteFunc(t.unmapped(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field != "" })
 	taken := map[*column]bool{}
 	for _, member := range l.missing {
 		// A question has the same columns whatever is answered to others (Q2), so two may choose the same.
@@ -68,6 +68,21 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 		if how.Dates == "" && doubt != nil {
 			t.Doubts([]wire.Doubt{*doubt}, how)
 		}
+	}
+}
+
+// SkipTotal maps a total in the last row to skip, by the rule that applies to files of codes.
+func (t *Talk) SkipTotal(last []string, how *wire.ImportReading) {
+	s := *t.profile
+	s.code = slices.Index(t.fields, "source_id")
+	// Without a name column, a product called "sum" would look the same.
+	if !slices.Contains(t.fields, "name") || !s.isSum(last) {
+		return
+	}
+	if e := (entry{target: valueTarget(t.names[s.code], last[s.code]), means: wire.MeansSkip}); t.entry(e.target).means == "" {
+		t.set(e)
+		t.skipped++
+		how.Map = append(how.Map, e.String())
 	}
 }
 

@@ -21,7 +21,7 @@ func OfOrders(header, fields []string) *Orders {
 // Ask puts the questions about the list, once all rows are added: which column has what an order needs, where none is called so.
 func (l *Orders) Ask(t *Talk) {
 	t.survey = &l.Survey
-	for _, c := range l.columns {
+	for _, c := range t.unmapped(l.columns) {
 		if c.field == "customer.email" && c.filled.rows > 0 && !c.any(isEmail) { // Customer, with names or numbers
 			t.mean(wire.ColumnMeaning{Column: c.header, Means: wire.MeansNote})
 			c.field = ""

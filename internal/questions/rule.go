@@ -84,15 +84,17 @@ func (l *Codes) has(fields string) bool {
 // Ask puts the questions about the list, once all rows are added.
 func (l *Codes) Ask(t *Talk) {
 	t.survey = &l.Survey
-	rest := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field == exportedLimit })
-	if at := slices.IndexFunc(l.columns, func(c *column) bool { return c.field == exportedLimit && c.empty.rows > 0 }); at >= 0 {
+	rest := slices.DeleteFunc(t.unmapped(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field == exportedLimit })
+	if at := slices.IndexFunc(l.columns, func(c *column) bool { return c.field == exportedLimit && c.empty.rows > 0 }); at >= 0 && t.Setting(wire.QuestionLimit) == "" {
 		t.putChoice(whichLimit(l.columns[at]))
 	}
 	for _, c := range rest {
 		if c.field == "" && c.says(vocabulary.Secret) {
 			t.secrets = append(t.secrets, c.header)
 		}
-		if l.hasRemarks(c) {
+	}
+	for _, c := range l.columns {
+		if c.filled.rows > 0 && l.hasRemarks(c) {
 			t.remarks = append(t.remarks, c)
 		}
 	}

@@ -18,6 +18,17 @@ type Talk struct {
 	wrong  []string                     // answers that cannot be given
 	memory map[string]wire.ImportAnswer // by Key
 
+	names      []string // the trimmed header
+	entries    []entry  // the mapping
+	edited     bool     // the request has mapping entries
+	invalid    []string // errors in those entries
+	fields     []string // by column: the mapped or detected field
+	overridden []string // columns whose field comes from the mapping
+	locked     []string // columns that belong to a known export format
+	profile    *Survey  // all columns, before rewriting
+	rewrite    func(cells []string) []string
+	skipped    int64 // rows
+
 	survey   *Survey
 	ids      map[string]bool
 	doubts   map[string]string // the ids of the questions of doubtKinds, which other answers may settle
@@ -37,6 +48,7 @@ var oneAnswer = regexp.MustCompile(`^([0-9]{4})([a-z]+)$`)
 // by the keys that Learned gave them.
 func NewTalk(list string, header []string, answers string, memory map[string]wire.ImportAnswer) *Talk {
 	t := &Talk{list: list, said: map[string]string{}, memory: memory, ids: map[string]bool{}, learned: map[string]wire.ImportAnswer{}, survey: new(Survey)}
+	t.names = trimmed(header)
 	var names []string
 	for _, name := range header {
 		names = append(names, nameOf(name))

@@ -21,14 +21,15 @@ type Options struct {
 
 // Table is a file that was opened. It is for one goroutine.
 type Table struct {
-	rows   source
-	header []string
-	notes  []string
-	again  int // rows that repeat the header, so far
-	key    int // the column that tells the rows apart; -1 for none
-	in     *textEncoding
-	spaced bool // a blank stands behind each separator
-	full   int  // rows so far with as many cells as the header; -1 once one had fewer
+	rows    source
+	header  []string
+	notes   []string
+	rewrite func(cells []string) []string
+	again   int // rows that repeat the header, so far
+	key     int // the column that tells the rows apart; -1 for none
+	in      *textEncoding
+	spaced  bool // a blank stands behind each separator
+	full    int  // rows so far with as many cells as the header; -1 once one had fewer
 }
 
 // source is what a kind of file has for its rows.
@@ -77,6 +78,9 @@ func (t *Table) Key(column int) {
 	t.rows.Key(column)
 }
 
+// Rewrite passes every subsequent row through f. Rows for which f returns nil are skipped.
+func (t *Table) Rewrite(f func(cells []string) []string) { t.rewrite = f }
+
 // Notes says how the file was read, where that is not plain. After the last row it is whole.
 func (t *Table) Notes() []string {
 	notes := slices.Clone(t.notes)
@@ -124,7 +128,13 @@ func (t *Table) Read() ([]string, error) {
 			if err := t.cutOff(cells); err != nil {
 				return nil, err
 			}
-			return cells[:n], nil
+			cells = cells[:n]
+			if t.rewrite != nil {
+				cells = t.rewrite(cells)
+			}
+			if cells != nil {
+				return cells, nil
+			}
 		}
 	}
 }

@@ -73,7 +73,7 @@ func (e *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
 	if !offers.GivesFreely(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot import order history: the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String()+" are required")
 	}
-	return e.core.MayChange(c)
+	return e.core.CheckWrite(c, catalog.OrdersVersion)
 }
 
 // spoolHistory reads an upload, and spools its orders for a job. The report says how it was read, also with an error; learned
@@ -88,12 +88,10 @@ func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHi
 	defer r.Discard(upload)
 	put = &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
 	err = r.ReadTable(ctx, upload, table.Options{IsHeader: pastorders.IsHeader}, func(open func() (*table.Table, error)) error {
-		file, talk, err := openAsking(open, pastorders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign)), Dates: how.Dates}, how.Answers, e.memory(c))
-		if talk != nil {
-			jobs.TellQuestions(talk, report)
-			e.stopAtQuestions(c, report)
-			learned = talk.Learned()
-		}
+		options := pastorders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign))}
+		file, saved, err := openOrders(open, options, how, e.memory(c), report)
+		learned = saved
+		e.stopAtQuestions(c, report)
 		if len(report.Refused) > 0 {
 			return &table.FileError{Message: strings.Join(report.Refused, ". ")}
 		}

@@ -258,7 +258,7 @@ func TestListOfOrdersIsAskedAbout(t *testing.T) {
 		w.OK(err)
 		return r
 	}
-	w.hasAll(try("N. ordine;Data;Cod. cliente;Cliente;Totale\n1;14/02/2025;C001;Giulia Rossi;89,90\n", ""), `"source_id":"C001"`, `!questions`, `!customer.email`)
+	w.hasAll(try("N. ordine;Data;Cod. cliente;Cliente;Totale\n1;14/02/2025;C001;Giulia Rossi;89,90\n", ""), `"source_id":"C001"`, `!questions`, `!"field":"customer.email`)
 
 	const file = "Tilaus,Päivä,Customer,Total\nT-1,04/02/2025,K-17,90\n"
 	answers := ""

@@ -35,6 +35,9 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 		} else if cell != priceUnit && (!ownExport(header) || !reported(cell)) {
 			metadata = append(metadata, metadataName(cell))
 		}
+		if member == "" {
+			name = "metadata." + name // metadata.price does not conflict with price
+		}
 		if first, twice := seen[name]; twice {
 			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "Duplicate column: "+strconv.Quote(first)+" and "+strconv.Quote(cell))
 		}

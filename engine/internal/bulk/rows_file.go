@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/heading"
 	"github.com/scrip-engine/scrip/internal/questions"
 	"github.com/scrip-engine/scrip/internal/table"
 	"github.com/scrip-engine/scrip/jobs"
@@ -39,7 +40,7 @@ func (e *Bulk) importRows(ctx context.Context, c core.Call, req *ImportRequest, 
 	if refusal == nil {
 		refusal = e.fillRowsJob(ctx, &c, file, put)
 	}
-	said := importSaid{Format: req.Format, Digest: digest, Size: size, Read: wire.ImportHints{Answers: req.Answers}}
+	said := importSaid{Format: req.Format, Digest: digest, Size: size, Read: wire.ImportHints{Answers: req.Answers, Map: req.Map}}
 	reply, err := e.putJob(ctx, &c, refusal, said, nil, put)
 	e.discardUnused(name, &reply, err)
 	if err != nil {
@@ -95,11 +96,26 @@ func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, 
 	f := &rowsFile{params: jobs.ImportParams{Format: req.Format}, report: r}
 	r.Format = req.Format
 	var list *questions.Objects
+	var talk *questions.Talk
+	var last []string
+	how := new(wire.ImportReading)
+	begin := func(header []string) {
+		talk = questions.NewTalk(k.list, header, req.Answers, e.memory(c))
+		talk.Map(req.Map)
+		talk.Bind(k.detect(header), nil, how)
+		list = questions.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: how}).Meant(header))
+	}
 	file, err := e.Jobs.Runner.Rows(ctx, name, req.Kind, req.Format, func(row *jobs.Row) {
-		if list == nil {
-			list = questions.OfObjects(&k.columns, k.needs, row.Header)
+		if req.Format != FormatCSV {
+			return
 		}
-		list.Add(row.Cells, 0)
+		if talk == nil {
+			begin(row.Header)
+		}
+		if cells := talk.Observe(row.Cells); cells != nil {
+			list.Add(cells, 0)
+			last = append(last[:0], cells...)
+		}
 	})
 	var bad *table.FileError
 	switch {
@@ -112,29 +128,60 @@ func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, 
 		r.Refused = append(r.Refused, "The file has no rows")
 		return f, nil
 	}
-	f.params.Rows, f.header, r.Notes = file.Rows, file.Header, append(r.Notes, file.Notes...)
-	talk := questions.NewTalk(k.list, file.Header, req.Answers, e.memory(c))
-	if how := new(wire.ImportReading); req.Format == FormatCSV && list != nil {
-		if list.Ask(talk, how); how.Dates != "" || how.Meanings != nil {
+	if talk == nil {
+		begin(file.Header)
+	}
+	f.header, r.Notes = file.Header, append(r.Notes, file.Notes...)
+	detection := questions.Detection{Settings: map[string]string{}}
+	if req.Format == FormatCSV {
+		list.Ask(talk, how)
+		if e.core.CatLog.Status().ActiveVersion >= catalog.Format4 {
+			talk.SkipTotal(last, how)
+		}
+		if how.Dates != "" || how.Meanings != nil || how.Map != nil {
 			f.params.Reading = how
 		}
+		f.readHeader(c, &k, talk.Fields())
 	}
-	if req.Format == FormatCSV {
-		f.readHeader(c, &k)
+	if slices.Contains(talk.Fields(), "birthdate") {
+		detection.Settings[wire.QuestionDates] = how.Dates
+	}
+	if f.params.Rows = file.Rows - talk.Skipped(); f.params.Rows == 0 {
+		r.Refused = append(r.Refused, "The file has no rows")
 	}
 	jobs.TellQuestions(talk, r)
+	talk.Report(r, detection)
 	e.stopAtQuestions(c, r)
 	f.learned = talk.Learned()
 	return f, nil
 }
 
+// detect returns the field of each column, or "" for metadata.
+func (k *rowKind) detect(header []string) (fields []string) {
+	for _, column := range k.columns.Of(header) {
+		if column.As == heading.Nothing {
+			column.Member = "ignore"
+		}
+		fields = append(fields, column.Member)
+	}
+	return fields
+}
+
 // readHeader says in the report what each column is, or why the header is refused.
-func (f *rowsFile) readHeader(c *core.Call, k *rowKind) {
+func (f *rowsFile) readHeader(c *core.Call, k *rowKind, fields []string) {
 	r, header := f.report, f.params.Meant(f.header)
 	metadata, secret, refusal := checkHeader(c, k, header)
 	if refusal != nil {
 		r.Refused = append(r.Refused, jobs.Sentence(core.AsWire(c, refusal)))
 		return
+	}
+	for i, field := range fields {
+		if field == "ignore" {
+			metadata = slices.DeleteFunc(metadata, func(name string) bool { return name == metadataName(header[i]) })
+		}
+	}
+	if k.persons && len(metadata) > 0 {
+		r.Notes = append(r.Notes, "stored as metadata: "+strings.Join(metadata, ", ")+". This import creates no cards. To transfer points or credit, also import the file as codes")
 	}
 	if r.MetadataColumns = append(r.MetadataColumns, metadata...); len(secret) > 0 {
 		r.Notes = append(r.Notes, "skipped, because Scrip does not store customer passwords: "+strings.Join(secret, ", "))

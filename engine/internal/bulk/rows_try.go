@@ -1,12 +1,15 @@
 package bulk
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"io"
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -56,6 +59,7 @@ func (e *Bulk) tryEach(ctx context.Context, c core.Call, name, kind string, how 
 		}
 		if len(report.Objects) < triedRowsMax {
 			report.Objects = append(report.Objects, slices.Clone(text))
+			report.Preview = append(report.Preview, e.previewObject(&c, object, text)...)
 		}
 		return object, nil
 	})
@@ -63,6 +67,20 @@ func (e *Bulk) tryEach(ctx context.Context, c core.Call, name, kind string, how 
 		return nil, core.AsWire(&c, err)
 	}
 	return report, nil
+}
+
+// previewObject returns the price of a product or the amount of an order, if it has one.
+func (e *Bulk) previewObject(c *core.Call, name string, text []byte) []wire.ImportRow {
+	var o struct {
+		Line          int
+		Price, Amount *int64
+		Currency      string
+	}
+	if json.Unmarshal(text, &o) != nil || o.Price == nil && o.Amount == nil {
+		return nil
+	}
+	currency := cmp.Or(o.Currency, offers.ProjectOf(c, e.core.Catalog.View()).Currency)
+	return []wire.ImportRow{{Line: o.Line, Code: name, Money: wire.Money(*cmp.Or(o.Price, o.Amount), currency)}}
 }
 
 // tryRow returns what a row is, and why its change would be refused.

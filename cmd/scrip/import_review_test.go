@@ -5,80 +5,48 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
-// asksOfSold is a server that asks about a column, and takes the answer b.
-func asksOfSold(t *testing.T) *fake {
-	q := wire.ImportQuestion{ID: "0042", Kind: wire.QuestionState, Column: "Sold", Text: "Sold\x1b[2J: yes 1, no 1. Which of these can be redeemed?",
-		Answers: []wire.ImportChoice{{ID: "a", Means: wire.MeansNote, Text: "all"}, {ID: "b", Text: "yes", Several: true}, {ID: "c", Text: "no", Several: true}}}
-	answered := q
-	answered.Answer = "0042b"
-	as := func(status int, v any) reply {
-		text, err := wire.Compact(v)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return reply{status, text}
-	}
-	open := []wire.ImportQuestion{q}
+// unmappedSold is a server whose file has one open row, which Sold=ignore settles.
+func unmappedSold(t *testing.T) *fake {
+	const path = "POST /v1/vouchers/importCSV?"
+	const row = `{"mapping":[{"key":"Sold","kind":"column","example":"\u001b[2J","means":"ignore","state":"%s"}]}`
 	return newFake(t, map[string]reply{
-		"POST /v1/vouchers/importCSV?dry=true":               as(200, &wire.ImportReport{Questions: open}),
-		"POST /v1/vouchers/importCSV?answers=0042b&dry=true": as(200, &wire.ImportReport{Answered: []wire.ImportQuestion{answered}, Notes: []string{"codes that have already expired: 1"}}),
-		"POST /v1/vouchers/importCSV?answers=0042b":          as(202, &wire.Accepted{AsyncActionID: "aa_1"}),
-		"POST /v1/vouchers/importCSV":                        as(202, &wire.Accepted{AsyncActionID: "aa_1", Questions: &open}),
-		"GET /v1/async-actions/aa_1":                         done(`{"id":"aa_1","status":"DONE","result":{"done_count":2}}`),
+		path + "dry=true":                   done(fmt.Sprintf(row, "open")),
+		path + "dry=true&map=Sold%3Dx":      done(`{"mapping_errors":["invalid"],"refused":["invalid"]}`),
+		path + "dry=true&map=Sold%3Dignore": done(fmt.Sprintf(row, "mapped")),
+		path + "map=Sold%3Dignore":          {202, `{"async_action_id":"aa_1"}`},
+		"GET /v1/async-actions/aa_1":        done(`{"id":"aa_1","status":"DONE","result":{"done_count":2}}`),
 	})
 }
 
-// Without this a slip of the fingers is an answer, or a list is imported though whoever was asked has left.
-func TestATerminalIsAskedBeforeAnythingIsImported(t *testing.T) {
-	const content = "Code,Sold\nA,yes\nB,no\n"
-	file := write(t, "cards.csv", content)
-	f := func(typed string, code int, last string) {
-		t.Helper()
-		server := asksOfSold(t)
-		var out, said bytes.Buffer
-		got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: strings.NewReader(typed)}, server.connected(t, "import", file))
-		var sent request
-		for _, q := range server.requests {
-			if strings.HasPrefix(q.line, "POST") {
-				sent = q
-			}
-		}
-		if got != code || sent.line != "POST /v1/vouchers/importCSV?"+last || !strings.Contains(sent.body, content) || strings.Contains(said.String(), "\x1b") {
-			t.Errorf("%q: exit %d after %s\n%s", typed, got, sent.line, &said)
+func TestTerminalImportsOnlyAConfirmedMapping(t *testing.T) {
+	file := write(t, "cards.csv", "Code,Sold\nA,yes\n")
+	for typed, want := range map[string]bool{
+		"Sold=ignore\nyes\n": true, "accept\ny\n": true, "Sold=x\nSold=?\nSold=ignore\nyes\n": true,
+		"": false, "yes\n": false, "Sold=ignore\n": false, "Sold=ignore\nno\n": false,
+	} {
+		server := unmappedSold(t)
+		var out bytes.Buffer
+		code := run(&app{ctx: t.Context(), out: &out, err: &out, answers: strings.NewReader(typed)}, server.connected(t, "import", file))
+		imported := !strings.Contains(server.requests[len(server.requests)-1].line, "dry=true")
+		if imported != want || (code == 0) != want || strings.Contains(out.String(), "\x1b") {
+			t.Errorf("%q: exit %d, imported %t\n%s", typed, code, imported, &out)
 		}
 	}
-	f("b\nyes\n", 0, "answers=0042b")
-	f("b\nno\n", 1, "answers=0042b&dry=true")
-	f("b\n", 1, "answers=0042b&dry=true")
-	f("\nyes\nab\nbb\nz\n B\nb\nY\n", 0, "answers=0042b")
-	f("", 1, "dry=true")
-	f("x\n", 1, "dry=true")
 }
 
-// Without this the line that is printed goes to another server, or makes each code a second time.
-func TestThePrintedCommandCarriesTheAnswers(t *testing.T) {
-	server := asksOfSold(t)
-	r := callOn(false, t.Context(), server.connected(t, "import", write(t, "cards.csv", "Code,Sold\nA,yes\nB,no\n"))...)
-	var commands [][]string
-	for line := range strings.Lines(r.err) {
-		if command, ok := strings.CutPrefix(line, "  scrip "); ok {
-			commands = append(commands, strings.Fields(command))
+func TestMappingFileRoundTrip(t *testing.T) {
+	server, file, saved := unmappedSold(t), write(t, "cards.csv", "Code,Sold\nA,yes\n"), write(t, "cards.map", "")
+	r := callOn(false, t.Context(), server.connected(t, "import", file, "--dry-run")...)
+	if !strings.Contains(r.err, "--map='Sold=?'") || !strings.Contains(r.err, "--server="+server.url) {
+		t.Errorf("want a command with the server and a placeholder: %v", r)
+	}
+	call(t, server.connected(t, "import", file, "--dry-run", "--map", "Sold=ignore", "--save-map", saved)...)
+	for _, path := range []string{saved, write(t, "notepad.map", "\ufeff// Code=code\r\n\r\nSold=ignore\r\n")} {
+		if r := call(t, server.connected(t, "import", file, "--map-file", path)...); r.code != 0 {
+			t.Error(r)
 		}
-	}
-	if r.code != 0 || len(commands) != 2 || strings.Join(commands[0][:4], " ") != "import undo aa_1 --server="+server.url {
-		t.Fatal(r)
-	}
-	answers := &commands[1][len(commands[1])-1]
-	if *answers != "'0042?'" {
-		t.Fatalf("the example has %s, want a placeholder", *answers)
-	}
-	*answers = "0042b"
-	if pasted := call(t, commands[1]...); pasted.code != 0 || server.requests[len(server.requests)-2].line != "POST /v1/vouchers/importCSV?answers=0042b" {
-		t.Error(pasted)
 	}
 }
 
@@ -118,23 +86,22 @@ func TestATerminalAsksWhichCorrectionIsMeant(t *testing.T) {
 // Without this a meaning that the rule has not guessed, or a row that it has not listed, cannot be reached; no loses all that
 // was typed; or a row that somebody has left out fails the command.
 func TestWhatWasTypedIsNotLost(t *testing.T) {
-	const open = `{"id":"0042","kind":"number","answers":[{"id":"a","means":"note"}],"more":[{"id":"b","means":"percent_off","text":"per cent off"}]}`
-	answered := reply{200, `{"rows_count":2,"notes":["read"],"answered":[{"id":"0042","answer":"0042b"}]}`}
-	const sent = "POST /v1/vouchers/importCSV?answers=0042b&fix=post%3Afree_shipping"
+	mapped := reply{200, `{"rows_count":2,"mapping":[{"key":"Off","state":"mapped"}]}`}
+	const sent = "POST /v1/vouchers/importCSV?fix=post%3Afree_shipping&map=Off%3Dpercent_off"
 	server := newFake(t, map[string]reply{
-		"POST /v1/vouchers/importCSV?dry=true":                                        {200, `{"questions":[` + open + `]}`},
-		"POST /v1/vouchers/importCSV?answers=0042b&dry=true":                          answered,
-		"POST /v1/vouchers/importCSV?answers=0042b&dry=true&fix=post%3Afree_shipping": answered,
+		"POST /v1/vouchers/importCSV?dry=true":                                                {200, `{"mapping":[{"key":"Off","state":"open","options":["percent_off","ignore"]}]}`},
+		"POST /v1/vouchers/importCSV?dry=true&map=Off%3Dpercent_off":                          mapped,
+		"POST /v1/vouchers/importCSV?dry=true&fix=post%3Afree_shipping&map=Off%3Dpercent_off": mapped,
 		sent:                                     {202, `{"async_action_id":"aa_1"}`},
 		"GET /v1/async-actions/aa_1":             done(`{"id":"aa_1","status":"DONE","result":{"done_count":1,"failed_count":1}}`),
 		"GET /v1/async-actions/aa_1/rejects.csv": {200, "row,code,reason,details\n2,OLD,left_out,line 3: is left out by your correction\n"},
 	})
 	var out, said bytes.Buffer
-	typed := strings.NewReader("more\nb\nfix POST\np\nno\n")
+	typed := strings.NewReader("Off=?\nOff=percent_off\nfix POST\np\nno\n")
 	got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nPOST\nOLD\n")))
 	_, command, _ := strings.Cut(said.String(), "\n  scrip ")
 	command, _, _ = strings.Cut(command, "\n")
-	if got != 1 || !strings.Contains(said.String(), "b  per cent off") || command == "" {
+	if got != 1 || !strings.Contains(said.String(), "percent_off, ignore") || command == "" {
 		t.Fatalf("exit %d\n%s", got, &said)
 	}
 	if pasted := call(t, strings.Fields(command)...); pasted.code != 0 || !strings.Contains(pasted.err, "1 skipped") {
