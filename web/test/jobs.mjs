@@ -44,7 +44,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Correct BOOTS20' }).click()
   await olga.getByLabel('New value').fill('boot-1, boot-2')
   await olga.getByRole('button', { name: 'Apply' }).click()
-  await olga.getByText(/^Only: boot-1, boot-2/).waitFor()
+  await olga.getByText(/^Only: boot-1, boot-2/).first().waitFor()
   await olga.getByRole('button', { name: 'Create 2 codes' }).waitFor()
   await anotherFile(olga)
 
@@ -55,7 +55,7 @@ await test(async () => {
   await products.getByRole('button', { name: /^Add details for VIP30/ }).click()
   expect('the form opens on something else than products', (await olga.getByLabel('Correction', { exact: true }).inputValue()) === 'applicable_to')
   await products.getByRole('button', { name: /^Import the codes without it If imported, VIP30 gives 30.* on the entire order/ }).click()
-  await olga.getByRole('button', { name: 'Answer 1 question' }).waitFor()
+  await olga.getByRole('button', { name: 'Review 1 item' }).waitFor()
   await olga.getByRole('button', { name: /^Import the codes without it.*Customer Selection/ }).click()
   await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
   await olga.getByRole('button', { name: 'Correct PAIR' }).click()
@@ -65,7 +65,7 @@ await test(async () => {
     await olga.getByLabel('New value').fill('sock-1')
     await olga.getByLabel('Required purchase').fill(bought)
     await olga.getByRole('button', { name: 'Apply' }).click()
-    await olga.getByText(said).waitFor()
+    await olga.getByText(said).first().waitFor()
     await olga.getByRole('button', { name: 'Correct PAIR' }).click()
   }
   await olga.getByLabel('Correction', { exact: true }).selectOption('one_free_of')
@@ -89,7 +89,7 @@ await test(async () => {
 
   // A card among discounts has what it has not spent. The time zone is set beside the page, which reads its file again.
   await choose('mixed.csv', 'Code,Type,Value,Limit,Used,Expires\nMIX-1,Percent,10%,9,2,2031-04-03\nMIX-2,Gift card,$50.00,,$20.00,2031-04-03')
-  await olga.getByRole('cell', { name: /^Gift card, \D+30\.00$/ }).waitFor()
+  await olga.getByRole('cell', { name: /^Gift card, \D+30\.00/ }).waitFor()
   const [settings] = await Promise.all([olga.context().waitForEvent('page'), olga.getByRole('link', { name: 'Set time zone' }).click()])
   await settings.getByRole('heading', { name: 'Settings', level: 1 }).waitFor()
   await settings.close()
@@ -110,23 +110,21 @@ await test(async () => {
 
   // Programs write whole amounts in the smallest unit. She is asked, and says that the card has fifty.
   await choose('cards.csv', 'Code,Gift balance\nWHOLE-1,50\n')
-  await olga.getByRole('button', { name: 'Answer 1 question' }).waitFor()
+  await olga.getByRole('button', { name: 'Review 1 item' }).waitFor()
   expect('a card of 50 cents can be created unasked', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
-  await olga.getByRole('button', { name: /50\.00$/ }).click()
-  await olga.getByText('Which unit do the amounts use?').waitFor({ state: 'detached' })
+  await olga.getByLabel('Meaning of Amount unit').selectOption('major')
   await olga.locator('dl.figs').getByText(/50\.00$/).waitFor()
   await anotherFile(olga)
 
   // Nobody but the shop knows which number is the month. By keyboard alone: it is asked once, for all rows.
   await choose('old <b>shop</b>.csv', list)
-  const april = olga.getByRole('button', { name: '3 April 2031' })
-  await april.waitFor()
+  const dates = olga.getByLabel('Meaning of Date order')
+  await dates.waitFor()
   expect('an unclear file can be imported', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
   await examine(olga, 'questions')
-  await april.focus()
-  await olga.keyboard.press('Enter')
-  await olga.getByRole('button', { name: '3 April 2031', pressed: true }).waitFor()
-  await olga.getByRole('button', { name: /^Once Each code is valid for one order/ }).press('Enter')
+  await dates.press('ArrowDown')
+  await olga.locator('.tried[aria-busy="false"]').getByText('Changed').waitFor()
+  await olga.getByLabel('Meaning of Missing usage limit').press('ArrowDown')
   await olga.getByRole('button', { name: 'Create 3 codes' }).waitFor()
   await olga.getByText('1,012.40').first().waitFor()
   await olga.getByRole('cell', { name: '3 Apr 2031' }).first().waitFor()

@@ -5,7 +5,7 @@ import type { components } from './schema'
 
 /** What somebody has said of a file beside its content. */
 export type Hints = {
-  amounts?: 'major' | 'minor' | undefined; answers?: string[]; drop: string[]; skip: string[]; fix: string[]
+  map: string[]; drop: string[]; skip: string[]; fix: string[]
   /** The codes that the question had named when a column was dropped. The server is not told. */
   named?: { column: string; lines: number[]; count: number }[]
 }
@@ -22,7 +22,7 @@ const keys = { trial: (i: Import | undefined, zone: string): Key => ['imports', 
 function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: true; signal: AbortSignal } | { key: string }) {
   const form = new FormData()
   form.append('file', file)
-  const query = { ...(hints.amounts && { amounts: hints.amounts }), ...(hints.answers?.length && { answers: hints.answers.join('-') }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...(hints.fix.length > 0 && { fix: hints.fix }), ...('dry' in more && { dry: true }) }
+  const query = { ...(hints.map.length > 0 && { map: hints.map }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...(hints.fix.length > 0 && { fix: hints.fix }), ...('dry' in more && { dry: true }) }
   const header = 'key' in more ? { 'Idempotency-Key': more.key } : {}
   const body = form as unknown as { file: string } // what the description calls a binary text
   const signal = 'dry' in more ? more.signal : null

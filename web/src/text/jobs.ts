@@ -1,5 +1,6 @@
 import * as later from './later'
 import * as lists from './lists'
+import * as mapping from './mapping'
 import { plural } from './plural'
 import * as questions from './questions'
 
@@ -40,6 +41,7 @@ export const en = {
     questions: 'Questions',
     q: questions.en,
     l: lists.en,
+    mapping: mapping.en,
     later: later.en,
     canPay: (money: string) => `${money} is spendable. The rest is on expired or disabled cards.`,
     inUTC: 'Dates in this file use the project’s time zone, UTC.',
@@ -219,6 +221,7 @@ export const de: typeof en = {
     questions: 'Fragen',
     q: questions.de,
     l: lists.de,
+    mapping: mapping.de,
     later: later.de,
     canPay: (money) => `Davon sind ${money} einlösbar. Der Rest entfällt auf abgelaufene oder deaktivierte Karten.`,
     inUTC: 'Für Datumsangaben in dieser Datei gilt die Projektzeitzone UTC.',

@@ -16,7 +16,8 @@ import { useText } from '../../text'
 import { CampaignPick } from '../service/parts'
 import { Remembered, useWritten } from './asked'
 import { Differing } from './differing'
-import { Questions, type Correcting } from './open'
+import { Mapping } from './mapping'
+import { Problems, type Correcting } from './open'
 import { commandOf, differingOf, isUnread, openCount } from './questions'
 import { Figures, Understood } from './understood'
 import './jobs.css'
@@ -24,11 +25,11 @@ import './jobs.css'
 const route = getRouteApi('/in/jobs/import')
 
 /** Nothing was said of the file yet. */
-const none: imports.Hints = { drop: [], skip: [], fix: [] }
+const none: imports.Hints = { map: [], drop: [], skip: [], fix: [] }
 
 const drawn = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('')
 
-const firstOpen = () => document.querySelector<HTMLElement>('[data-open="true"] :is(button:enabled, input)')
+const firstOpen = () => document.querySelector<HTMLElement>('[data-open="true"] :is(button:enabled, input, select)')
 
 /** Lists of another system move in: drop the file, see what it would become, import it. */
 export function MoveIn() {
@@ -60,7 +61,6 @@ export function MoveIn() {
   const count = report ? report.rows_count - report.rejected_count : 0
   const open = report ? openCount(report, hints) : 0
   const ready = report && !tried.isFetching && report.refused.length === 0 && open === 0 && count > 0
-  const asked = report && (open > 0 || report.answered !== undefined)
   const differing = report && !isUnread(report) ? differingOf(report) : undefined
   const doubted = open === 0 ? (report?.review ?? []).flatMap((row) => (row.as && row.doubt && row.code) || []) : []
   const owed = ready ? report.money.flatMap((m) => (m.sum ? [written(m.sum)] : [])).join(', ') : ''
@@ -74,16 +74,16 @@ export function MoveIn() {
     setHints({ ...hints, ...more })
     begin.reset()
   }
-  // An answer builds on the report, and waits for it. A correction does not.
+  // Accepting a loss depends on the current report. Mapping changes and corrections do not.
   const told = report && { report, hints, correct, say: tried.isFetching ? () => undefined : say }
   const size = `${f.count(Math.ceil((dropped?.file.size ?? 0) / 1000))} kB`
   return (
     <>
-      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={open > 0 ? (list === 'codes' ? t.j.l.openOfCodes : t.j.l.open)(open) : dropped ? t.j.checkTitle : t.j.moveIn}
-        lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${asked && owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
+      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={dropped ? t.j.checkTitle : t.j.moveIn}
+        lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
         {dropped && <ActButton aside={phone} label={t.j.otherFile} question={hints === none ? undefined : t.j.later.otherLoses} change={question(async () => setDropped(undefined))} />}
         {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" visibleFrom="sm" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
-        {open > 0 && <Button className="begin" onClick={() => firstOpen()?.focus()}>{t.j.l.answer(open)}</Button>}
+        {open > 0 && <Button className="begin" onClick={() => firstOpen()?.focus()}>{t.j.mapping.review(open)}</Button>}
         {whole && ready && <Button ref={main} className="begin" loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
@@ -91,15 +91,15 @@ export function MoveIn() {
       {differing && <Differing rows={differing} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
-      <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (differing ? t.j.later.differ(differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
-      {told && <div className="tried" aria-busy={tried.isFetching}>{!asked && <Figures list={list} report={told.report} open={false} />}<Questions {...told} busy={tried.isFetching} />{asked && <Figures list={list} report={told.report} open={open > 0} />}</div>}
+      <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (differing ? t.j.later.differ(differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.mapping.review(open))}</p>
+      {told && <div className="tried" aria-busy={tried.isFetching}><Problems {...told} /><Mapping {...told} say={say} busy={tried.isFetching} /><Figures list={list} report={told.report} open={open > 0} /></div>}
       {report && open === 0 && <InUTC report={report} />}
       {report && <AddUp report={report} />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
       {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} correcting={correcting} /></div>}
-      {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /></div>}
-      {list === 'codes' && (report?.questions ?? report?.answered) && <p className="dim afterwards">{t.j.q.afterwards}</p>}
+      {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => void navigate({ search: { campaign: id } })} /></div>}
+      {dropped && hints.map.length > 0 && <p className="dim afterwards">{t.j.mapping.saved}</p>}
       {!dropped && <Remembered />}
       {dropped && hints !== none && <AsksWhoLeaves wholePage title={t.j.later.leaveTitle} leave={t.j.later.leave}>{t.j.later.leaveLoses}</AsksWhoLeaves>}
     </>

@@ -61,8 +61,8 @@ export function Losing({ column, details, report, hints, say, correct }: Shown &
         {loss && <span className="sub">{w.concerns(loss.codes_count)} {loss.accepted && w.askedAnew}</span>}
         <div className="ways">
           {next && mend && <button type="button" className="way" onClick={() => correct({ line: next.line, first: mend })}>{w.sayFor(next.code ?? '')} <span className="sub">{w.sayForHelp}</span></button>}
-          <button type="button" className="way" onClick={() => say({ answers: [], ...refusing(hints, column) })}>{t.j.skipThem} <span className="sub">{w.gaps['skip']?.[1]}</span></button>
-          <button type="button" className="way" onClick={() => say({ answers: [], ...accepting(hints, column, loss) })}>{t.j.loseIt} {taken && <span className="sub loses">{taken}</span>}</button>
+          <button type="button" className="way" onClick={() => say(refusing(hints, column))}>{t.j.skipThem} <span className="sub">{w.gaps['skip']?.[1]}</span></button>
+          <button type="button" className="way" onClick={() => say(accepting(hints, column, loss))}>{t.j.loseIt} {taken && <span className="sub loses">{taken}</span>}</button>
         </div>
       </div>
     </li>

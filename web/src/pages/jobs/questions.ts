@@ -2,15 +2,13 @@ import type { Hints, Import } from '../../api/imports'
 import type { components } from '../../api/schema'
 
 type Report = components['schemas']['ImportReport']
-type Asking = components['schemas']['ImportQuestion']
 export type Loss = components['schemas']['ImportLoss']
 
 export type Question =
-  | { about: 'amounts'; answers: { value: 'major' | 'minor'; means: string }[]; details: string }
+  | { about: 'amounts'; details: string }
   | { about: 'drop'; column: string; details: string }
   | { about: 'file'; details: string }
 
-const choice = /--amounts ([a-z]+) for (.+?)(?=,? or --|$)/g
 const loss = /--drop ('(?:[^']|'\\'')*'|"(?:[^"\\]|\\.)*"|\w+)/
 
 const bare = (word: string) => (/^['"]/.test(word) ? word.slice(1, -1).replaceAll(`'\\''`, "'").replace(/\\(.)/g, '$1') : word)
@@ -19,8 +17,8 @@ const bare = (word: string) => (/^['"]/.test(word) ? word.slice(1, -1).replaceAl
 const before = (text: string, at: number) => text.slice(0, Math.max(text.lastIndexOf('. ', at), 0)) || text.slice(0, at)
 
 export function questionOf(text: string): Question {
-  const ways = [...text.matchAll(choice)]
-  if (ways[0]) return { about: 'amounts', answers: ways.map(([, value, means = '']) => ({ value: value === 'major' ? 'major' : 'minor', means })), details: before(text, ways[0].index) }
+  const unit = text.indexOf('--amounts ')
+  if (unit >= 0) return { about: 'amounts', details: before(text, unit) }
   const lost = loss.exec(text)
   return lost ? { about: 'drop', column: bare(lost[1] ?? ''), details: before(text, lost.index) } : { about: 'file', details: text }
 }
@@ -33,7 +31,7 @@ export const isAsked = (note: string) => questionOf(note).about === 'amounts'
  * line that settle it. Rows may be refused alone, until somebody accepts what they would lose.
  */
 export function questionsOf(report: Report, hints: Hints): Question[] {
-  const all = [...report.refused.map(questionOf), ...report.notes.filter(isAsked).map(questionOf)]
+  const all = report.refused.map(questionOf)
   for (const { details } of report.rejects) {
     const q = questionOf(details)
     if (q.about === 'drop' && !hints.skip.includes(q.column) && !all.some((o) => o.about === 'drop' && o.column === q.column)) all.push(q)
@@ -75,10 +73,10 @@ export function refusing(hints: Hints, column: string) {
 /** Reports a row whose discount leaves out no product. */
 export const isForWholeOrder = ({ as, except }: components['schemas']['ImportRow']) => as?.discount !== undefined && !as.discount.applicable_to && !except && !as.discount.buy && ['PERCENT', 'AMOUNT'].includes(as.discount.type)
 
-/** How many questions keep a file from being imported. What refuses one with open questions, their answers may settle. */
-export function openCount(report: Report, hints: Hints) {
-  return report.questions?.length ?? questionsOf(report, hints).filter((q) => q.about !== 'file').length
-}
+export const openRows = (report: Report) => report.mapping?.filter((row) => row.state === 'open') ?? []
+
+/** The number of decisions that block an import. Losses come after the mapping, which may resolve them. */
+export const openCount = (report: Report, hints: Hints) => openRows(report).length || questionsOf(report, hints).filter((q) => q.about === 'drop').length
 
 /** Reports that no figure of a report can be trusted yet: the unit of its money is open, or where its codes or their worth stand. */
 export function isUnread(report: Report) {
@@ -116,47 +114,6 @@ export function byLines(file: string) {
   return lined.length === rows.length ? `line,code,reason,details\n${lined.join('')}` : file
 }
 
-/** The answers of a report, and one more. Other questions follow from the code and its worth, and go when those are changed. */
-export function answersWith(report: Report, q: Asking, letters: string) {
-  const given = (report.answered ?? []).filter((other) => !other.remembered)
-  const none = q.answers.some((a) => a.id === letters && a.means === 'nothing')
-  const first = (q.answer !== undefined || none) && (q.kind === 'column' || q.kind === 'worth')
-  const follows = (other: typeof q) => other.kind === 'kind' && q.kind !== 'kind' && other.column === q.column
-  return [...given.filter((other) => other.id !== q.id && !follows(other) && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
-}
-
-/** An answer, which may settle the unit of money, too. */
-export type Choice = components['schemas']['ImportChoice'] & { unit?: components['schemas']['ImportUnit'] }
-
-/** Reports the answer that cells like 3/100 are uses and their limit. */
-export const isUsedOf = (a: Choice) => a.means === 'redeemed_quantity' && a.samples !== undefined
-
-/** The column of a question about worth that has only one to choose from. */
-export function onlyColumn(q: Asking) {
-  const [first, ...others] = q.kind === 'worth' ? q.answers.filter((a) => a.column) : []
-  return others.every((a) => a.column === first?.column) ? first : undefined
-}
-
-/** The question about the unit of money, where it is a part of this one: its only column was said to be money on cards. */
-export function unitOf(q: Asking, all: Asking[]) {
-  const card = onlyColumn(q) && q.answers.find((a) => a.means === 'gift_balance' && q.answer === q.id + a.id)
-  return card && all.find((other) => other.kind === 'amounts' && other.column === card.column)
-}
-
-/**
- * The answers of a question as they are shown. That a column is only a note costs money if it is wrong, and comes last. Where one column says what
- * codes are worth, money on a card stands once for each unit, before and after the answer.
- */
-export function waysOf(q: Asking, units: Asking | undefined): Choice[] {
-  const rank = (a: Choice) => (a.means === 'note' ? 2 : a.means === 'pin' || a.means === 'values' ? 0 : 1)
-  const sorted = q.kind === 'state' || q.kind === 'secret' || q.answers.some(isUsedOf) ? q.answers.toSorted((a, b) => rank(a) - rank(b) || (b.rows ?? 0) - (a.rows ?? 0)) : q.answers
-  return sorted.flatMap((a) => {
-    if (a.means !== 'gift_balance' || !onlyColumn(q)) return a
-    if (units) return units.answers.map((one) => ({ ...a, unit: { answer: units.id + one.id, value: one.value ?? '' }, spendable: one.spendable ?? [] }))
-    return a.units?.map((unit, i) => ({ ...a, unit, spendable: a.spendable?.slice(i, i + 1) ?? [] })) ?? a
-  })
-}
-
 const mends: [RegExp, string][] = [
   [/^the card has a usage limit/, 'redemption_quantity'], [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/remaining balance is unknown/, 'gift_balance'],
   [/^exclude\w*categories |exclusion of sale (products|items)/i, 'except_collections'], [/^exclude\w*product/i, 'except'], [/^product_categories /i, 'collections'],
@@ -190,15 +147,6 @@ export function commandOf({ file, list, campaign, hints }: Import) {
   const flag = (name: string, values: (string | undefined)[]) => values.flatMap((value) => (value ? [`--${name}=${word(value)}`] : []))
   return [
     { codes: 'scrip import', customers: 'scrip customers import', products: 'scrip products import', orders: 'scrip history import' }[list], word(file.name.replace(/^-/, './-')),
-    ...flag('campaign', [list === 'codes' ? campaign : '']), ...flag('amounts', [hints.amounts]), ...flag('answers', [hints.answers?.join('-')]), ...flag('drop', hints.drop), ...flag('skip', hints.skip), ...flag('fix', hints.fix),
+    ...flag('campaign', [list === 'codes' ? campaign : '']), ...flag('map', hints.map), ...flag('drop', hints.drop), ...flag('skip', hints.skip), ...flag('fix', hints.fix),
   ].join(' ')
-}
-
-/**
- * Questions stay where they are when they get an answer: by the columns of the file, and those about single rows behind them. Days come first,
- * since no answer has a sum until they can be read.
- */
-export function inOrder(all: Asking[], { columns }: Report) {
-  const place = (q: Asking) => (q.rows || q.kind === 'common' ? columns.length : q.kind === 'dates' ? -2 : q.kind === 'worth' ? -1 : columns.findIndex((c) => c.name === q.column))
-  return all.toSorted((a, b) => place(a) - place(b) || a.kind.localeCompare(b.kind) || a.id.localeCompare(b.id))
 }

@@ -82,7 +82,7 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
 /** The name of a day of the week, from 0 for Sunday. 1 January 2023 was one. */
 const weekday = (language: string, day: number) => new Date(Date.UTC(2023, 0, 1 + day)).toLocaleDateString(language, { weekday: 'long', timeZone: 'UTC' })
 
-function Becomes({ row }: { row: Row }) {
+export function Becomes({ row }: { row: Row }) {
   const { t, language } = useText()
   const f = useFormat()
   const gives = useGives()

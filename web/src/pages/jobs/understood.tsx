@@ -1,12 +1,11 @@
 import type { List } from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
 import { Note, Section } from '../../parts'
-import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { useHint, useReason, useWritten } from './asked'
 import { isDifference } from './differing'
+import { Preview } from './mapping'
 import type { Correcting, Shown } from './open'
 import { differingOf, isAsked, isSkipped, isUnread } from './questions'
 import { Review } from './review'
@@ -35,7 +34,7 @@ export function Figures({ list, report: r, open }: { list: List; report: Report;
   )
 }
 
-/** How a dry run has read a file. While its figures cannot be trusted, only the columns are told. */
+/** The results of a dry run, hidden while its amounts are ambiguous. */
 export function Understood({ list, report: r, hints, say, correct, correcting }: Shown & { list: List; correcting: Correcting }) {
   const { t } = useText()
   const hint = useHint()
@@ -43,15 +42,13 @@ export function Understood({ list, report: r, hints, say, correct, correcting }:
   const written = useWritten()
   const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('codes imported without ') && !note.startsWith('amounts are read in major units')) // as anybody expects, or as the questions say
   const help = r.rejects.every(isSkipped) && !differingOf(r) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
-  const columns = <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />
-  if (isUnread(r)) return columns
+  if (isUnread(r)) return null
   return (
     <>
-      {(r.review || hints.fix.length > 0 || (r.answered && !r.questions && r.first.length > 0)) && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} open={correcting} setOpen={correct} />}
+      {(r.review || hints.fix.length > 0 || (r.mapping?.some((row) => row.state !== 'detected') && !r.questions && r.first.length > 0)) && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} open={correcting} setOpen={correct} />}
       <div className="cols">
         <div>
-          {columns}
-          {r.first.length > 0 && <First report={r} />}
+          <Preview report={r} />
         </div>
         <div>
           {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={r.rejects.every((one) => one.details.endsWith('The code already exists')) ? t.j.later.allThere : help} />}
@@ -76,61 +73,6 @@ export function Understood({ list, report: r, hints, say, correct, correcting }:
         </div>
       </div>
     </>
-  )
-}
-
-/** The columns about which nothing is open. */
-function Columns({ report, kept }: { report: Report; kept: string }) {
-  const { t } = useText()
-  const said = useSaid()
-  const hint = useHint()
-  const open = (report.questions ?? []).flatMap((q) => (q.rows ? [] : [q.column, ...q.answers.map((a) => a.column)]))
-  const columns = report.columns.filter((c) => !open.includes(c.name))
-  const switches = (report.answered ?? []).filter((q) => q.answers.some((a) => q.answer?.includes(a.id) && ['values', 'filled', 'empty'].includes(a.means))).map((q) => q.column)
-  const percents = report.first.some((v) => v.discount?.type === 'PERCENT')
-  const examples = columns.some((c) => c.example)
-  const unread = isUnread(report)
-  if (columns.length === 0) return null
-  return (
-    <Section title={columns.length < report.columns.length ? t.j.l.otherColumns : t.j.columns}>
-      <table className="stack columns">
-        <thead><tr><th>{t.j.inFile}</th>{examples && <th>{t.j.example}</th>}<th>{t.j.becomes}</th></tr></thead>
-        <tbody>
-          {columns.map((c) => (
-            <tr key={c.name}>
-              <td className="wide">{c.name}</td>
-              {examples && <td className="mono dim wide">{c.example}</td>}
-              <td className="wide">
-                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? (switches.includes(c.name) ? t.j.fields['active'] : kept) : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? t.j.q.means[c.field] ?? said(c.field))}
-                {c.form && !(unread && c.form.startsWith('money')) && <span className="sub sentence">{hint(c.form)}{percents && c.field === 'value' && c.form.startsWith('money') && `. ${t.j.l.unlessPercent}`}</span>}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </Section>
-  )
-}
-
-function First({ report }: { report: Report }) {
-  const { t } = useText()
-  const f = useFormat()
-  const gives = useGives()
-  return (
-    <Section title={t.j.firstCodes}>
-      <table className="stack">
-        <thead><tr><th>{t.code}</th><th>{t.j.gives}</th><th>{t.ends}</th></tr></thead>
-        <tbody>
-          {report.first.map((v) => (
-            <tr key={v.code}>
-              <td className="mono a1">{v.code}</td>
-              <td className="a5">{gives(v as Parameters<typeof gives>[0])}{v.campaign && <span className="sub">{v.campaign}</span>}</td>
-              <td className="nowrap a2">{v.expiration_date ? f.lastDay(v.expiration_date) : <span className="dim">{t.noEnd}</span>}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </Section>
   )
 }
 

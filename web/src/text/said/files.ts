@@ -1,5 +1,18 @@
 // What the server says of a file that somebody moves in.
 export const files: Record<string, string> = {
+  // Mappings.
+  'the mapping exceeds {} bytes: omit columns that are detected correctly': 'Die Zuordnung ist größer als {1} Bytes. Lassen Sie richtig erkannte Spalten weg',
+  'the mapping entry {} matches no column or setting: use COLUMN=FIELD, COLUMN[VALUE]=MEANING or @SETTING=VALUE, as listed by a dry run': 'Der Eintrag {1} passt zu keiner Spalte oder Einstellung. Verwenden Sie SPALTE=FELD, SPALTE[WERT]=BEDEUTUNG oder @EINSTELLUNG=WERT',
+  'the mapping entry {} has an invalid meaning: use one of {}': 'Der Eintrag {1} hat eine ungültige Bedeutung. Möglich sind: {2}',
+  'the mapping entry {} changes a column of a known export format: add @format=none to map the file yourself': 'Der Eintrag {1} ändert eine Spalte eines bekannten Exportformats. Wählen Sie ein eigenes Dateiformat, um alle Spalten zuzuordnen',
+  'these values are not mapped: {}': 'Diese Werte sind nicht zugeordnet: {1}',
+  'rows skipped by the mapping: {}': 'Durch die Zuordnung übersprungene Zeilen: {1}',
+  'applied the mapping saved by an earlier import': 'Die Zuordnung eines früheren Imports wurde übernommen',
+  'stored as metadata: {}. This import creates no cards. To transfer points or credit, also import the file as codes': 'Als Metadaten gespeichert: {1}. Dieser Import legt keine Karten an. Um Punkte oder Guthaben zu übernehmen, importieren Sie die Datei zusätzlich als Codes',
+  'credit notes, which are not imported: {}': 'Nicht importierte Gutschriften: {1}',
+  '{} is {}, so this is a credit note and is not imported. Record it as a refund of the original order': '{1} ist {2}. Diese Gutschrift wird nicht importiert. Erfassen Sie sie als Erstattung der ursprünglichen Bestellung',
+  'the line amount cannot be calculated: it needs a price and a whole quantity of at most 9000, or a column mapped to items.amount': 'Die Positionssumme lässt sich nicht berechnen. Nötig sind ein Preis und eine ganze Menge bis 9000 oder eine Spalte mit der Positionssumme',
+  'the order total is outside the allowed range for amounts': 'Die Bestellsumme liegt außerhalb des zulässigen Bereichs',
   // Corrections of single rows.
   'an import accepts at most {} corrections totaling {} bytes: make the others in the file': 'Ein Import nimmt {1} Korrekturen mit zusammen {2} Bytes: Machen Sie die anderen in der Datei',
   'the correction {} is invalid: use CODE:column=value, CODE:off, CODE:on or CODE:skip': 'Die Korrektur {1} ist unverständlich: Schreiben Sie CODE:Spalte=Wert, CODE:off, CODE:on oder CODE:skip',
