@@ -147,6 +147,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
@@ -180,6 +181,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
@@ -1426,6 +1428,7 @@ paths:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
@@ -1459,6 +1462,7 @@ paths:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
@@ -5802,6 +5806,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
@@ -5829,6 +5834,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
@@ -5856,6 +5862,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
@@ -5940,6 +5947,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
@@ -5968,6 +5976,7 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
         - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'The order of day and month, if the file is ambiguous.'}
+        - $ref: '#/components/parameters/ImportMap'
         - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
@@ -7503,6 +7512,7 @@ components:
     ImportDates: {name: dates, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}, description: 'The order of day, month and year in numeric dates. *Scrip extension.*'}
     ImportDrop: {name: drop, in: query, schema: {type: string}, description: 'Comma-separated columns to ignore. The codes are imported without them. *Scrip extension.*'}
     ImportAnswers: {name: answers, in: query, schema: {type: string}, description: 'Hyphen-separated answers to import questions. Each is a question ID followed by the letters of the choices, as in `4821b-0937a`. Answers are saved in the project. JSON imports have no questions. *Scrip extension.*'}
+    ImportMap: {name: map, in: query, explode: true, schema: {type: array, items: {type: string}}, description: 'Overrides a row of the dry run''s `mapping`, and can be repeated, up to 4,096 bytes in total. Examples: `pct=percent_off`, `Type[fixed]=amount_off`, `@limit=once`. An import saves its mapping for files with the same columns. Not supported for JSON. *Scrip extension.*'}
     ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'Corrects one row, and can be repeated. Specify a code or line, a colon, and `on`, `off`, `skip`, `free_shipping`, `undo` or `column=value`. Examples: `FIVER:minimum_order_amount=20`, `line 7:skip`. *Scrip extension.*'}
     ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'Comma-separated columns. Codes that would lose a condition from one of these columns are skipped. *Scrip extension.*'}
     Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'The time to simulate, for requests without side effects. Same as `now` in the body. *Scrip extension.*'}
@@ -10449,6 +10459,9 @@ components:
         from: {type: string, description: 'The system that exported the file.'}
         notes: {type: array, items: {type: string}, description: 'Notes on the file''s encoding, skipped content and amount unit.'}
         columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}}
+        mapping: {type: array, items: {$ref: '#/components/schemas/ImportMapping'}, description: 'The editable interpretation of a CSV or spreadsheet file.'}
+        mapping_errors: {type: array, items: {type: string}, description: 'Errors in the `map` parameter. They also appear in `refused`.'}
+        preview: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The monetary value of a few codes, products or orders.'}
         metadata_columns: {type: array, items: {type: string}}
         rows_count: {type: integer}
         codes_count: {type: integer, description: 'The number of codes that would be created.'}
@@ -10468,6 +10481,19 @@ components:
         rejected_count: {type: integer}
         rejects: {type: array, items: {$ref: '#/components/schemas/ImportReject'}, description: 'Rejected rows grouped by reason, most frequent first.'}
         refused: {type: array, items: {type: string}, description: 'The reason the whole file would be rejected, and how to fix it. Empty if the file is accepted.'}
+    ImportMapping:
+      description: 'A row of the mapping table. To change it, send `map=KEY=OPTION`.'
+      type: object
+      required: [key, kind, state]
+      properties:
+        key: {type: string, description: '`COLUMN`, `COLUMN[VALUE]` or `@SETTING`.'}
+        kind: {type: string, enum: [column, value, setting]}
+        column: {type: string}
+        example: {type: string, description: 'A cell from the file. Omitted for secrets.'}
+        rows: {type: integer, description: 'The number of rows that a value or setting affects.'}
+        means: {type: string, description: 'The meaning in effect or, in an open row, a suggestion.'}
+        state: {type: string, enum: [detected, mapped, saved, open]}
+        options: {type: array, items: {type: string}, description: 'The available meanings. Omitted for columns of a known export format.'}
     ImportRow:
       description: A row that may need correction.
       type: object
@@ -10475,6 +10501,8 @@ components:
       properties:
         line: {type: integer}
         code: {type: string}
+        order_before: {type: string, description: 'In a preview, the total of a sample order.'}
+        order_after: {type: string, description: 'The total of that order with the code, if the code is valid for it.'}
         doubt: {type: string, description: 'Explains why the code''s value may differ from what the file intends.'}
         loses: {type: array, items: {$ref: '#/components/schemas/ImportLost'}, description: 'The conditions that the code would lose.'}
         remark: {type: string}
@@ -10506,7 +10534,7 @@ components:
         stops: {type: boolean, description: 'Whether the question blocks the import until answered, in projects with `questions_stop_imports`.'}
         remembered: {type: boolean, description: 'Whether the answer was saved from an earlier import.'}
         digits: {type: integer, description: 'The number of digits in a secret column, if all values are numbers of the same length.'}
-        supposes: {type: string, description: 'The first amount in the file, if the totals of the choices assume that it is a gift card balance.'}
+        supposes: {type: string, description: 'Returned only by v1.2.0. A dry run with the answer reports its totals.'}
         rows: {type: integer, description: 'The number of affected codes, if `values` lists only the first of them.'}
         more: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}, description: 'Other possible meanings of the column. Once chosen, a meaning appears in `answers`.'}
     ImportValue:
@@ -10533,8 +10561,8 @@ components:
         several: {type: boolean, description: 'Whether the choice can be combined with others that have `several` set.'}
         rows: {type: integer, description: 'The rows whose codes are usable with this choice.'}
         money: {type: string, description: 'The remaining gift card balance of those rows, if known.'}
-        spendable: {type: array, items: {type: string}, description: 'The total spendable gift card balance, given this choice and the answers so far. Has one total per unit if the amount unit is undecided. Included in dry runs of small files when it differs between choices.'}
-        units: {type: array, items: {$ref: '#/components/schemas/ImportUnit'}, description: 'If there are two totals, the amount unit that each assumes.'}
+        spendable: {type: array, items: {type: string}, description: 'Returned only by v1.2.0. A dry run with the answer reports its totals.'}
+        units: {type: array, items: {$ref: '#/components/schemas/ImportUnit'}, description: 'Returned only by v1.2.0. A dry run with the answer reports its totals.'}
     ImportUnit:
       description: 'An answer to the follow-up question about the amount unit.'
       type: object
@@ -10594,7 +10622,7 @@ components:
       properties:
         id: {type: string}
         list: {type: string, enum: [codes, customers, products, skus]}
-        kind: {type: string, description: 'The type of question.'}
+        kind: {type: string, description: 'The type of question, or `mapping` for a saved mapping, whose entries are in `works`.'}
         column: {type: string}
         means: {type: string, description: 'The meaning of the answer, with the same values as `means` in `ImportChoice`.'}
         works: {type: array, items: {type: string}, description: 'The lowercase values that mark a code as enabled, or that identify a code type.'}
