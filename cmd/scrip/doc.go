@@ -81,6 +81,8 @@
 //	publish.go             gives each customer a code
 //	import.go              codes from a file; import_try.go --dry-run, import_undo.go takes one back
 //	import_fixes.go        goes through its single rows, and takes corrections
+//	serve_tracing.go       OpenTelemetry setup
+//	cluster_finalize.go    cluster finalize
 //	import_review.go       the interactive review before an import
 //	import_mapping.go      mapping flags, files and the table
 //	import_losses.go       asks whether codes come without a condition

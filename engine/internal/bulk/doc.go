@@ -32,6 +32,7 @@
 //	rows_csv.go          how the cells of a row become a request; the currency of prices
 //	rows_try.go          what would come of such a file
 //	history.go           takes the orders and redemptions that another system has exported
+//	dry_run.go           format checks for dry runs
 //	history_mapping.go   the mapping and questions of an order file
 //	history_row.go       writes one such order and its codes down as past
 //	matching.go          changes or deletes all codes that match a filter

@@ -46,6 +46,9 @@ func (e *Bulk) tryRows(ctx context.Context, c core.Call, req *ImportRequest, bod
 	if len(file.report.Refused) > 0 {
 		return file.report, nil
 	}
+	if err := e.checkParamsFormat(ctx, c, file.params); err != nil {
+		return nil, err
+	}
 	return e.tryEach(ctx, c, name, kind, &file.params, file.report)
 }
 
