@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -64,6 +65,7 @@ type sinkLine struct {
 	// rest are events before at that have not arrived, and until is when the newest of them happened.
 	rest  []*sinks.Message
 	until int64
+	ahead *sinkPage // the batch after at, if it has been prefetched
 
 	changed bool // since the state was written
 	written time.Time
@@ -133,8 +135,13 @@ func (l *sinkLine) step(ctx context.Context) (more bool) {
 		more = l.read()
 	}
 	if len(l.rest) > 0 {
+		var prefetch sync.WaitGroup
+		if len(l.rest) == sinkBatch && l.ahead == nil {
+			prefetch.Go(func() { l.ahead = l.readPage() })
+		}
 		var err error
 		l.rest, err = l.publish(ctx, l.rest)
+		prefetch.Wait()
 		if len(l.rest) > 0 {
 			l.fail(ctx, err)
 			return false
@@ -148,29 +155,60 @@ func (l *sinkLine) step(ctx context.Context) (more bool) {
 	return more
 }
 
-// read takes the next events from the journals into rest, and reports whether there may be more behind them.
+// sinkPage is the result of reading one batch from the journals.
+type sinkPage struct {
+	messages   []*sinks.Message
+	invalid    []sinkRefused // events that cannot be encoded
+	end        offers.EventCursor
+	until      int64 // the time of the last event read
+	more       bool
+	endsReplay bool
+}
+
+// read moves the next batch into rest, and reports whether more events may follow.
 func (l *sinkLine) read() (more bool) {
-	c, looked := core.OwnCall(l.d.Project), 0
-	for len(l.rest) < sinkBatch && looked < eventLooksMax && l.e.eventsBehind(l.at) {
-		before := slices.Clone(l.at)
-		event, journal, err := l.e.nextEvent(&c, l.at, &looked)
-		if err != nil || journal == noJournal {
-			return err == nil && looked >= eventLooksMax // what cannot be read now is read later
-		}
-		if l.state.Back != "" && int64(event.CreatedAt) >= l.state.End {
-			if len(l.rest) == 0 {
-				l.endReplay(&c)
-			} else { // these first
-				l.at = before
-			}
-			return true
-		}
-		if l.until = int64(event.CreatedAt); l.body.wants(&event) {
-			l.enqueue(&event)
-		}
-		more = true
+	p := l.ahead
+	if p == nil {
+		p = l.readPage()
 	}
-	return more
+	l.rest, l.at, l.until, l.ahead = p.messages, p.end, p.until, nil
+	for _, r := range p.invalid {
+		l.refuse(r.ID, r.Type, r.Reason)
+	}
+	if p.endsReplay {
+		c := core.OwnCall(l.d.Project)
+		l.endReplay(&c)
+	}
+	return p.more
+}
+
+// readPage reads the batch after l.at. It does not modify l, and may run concurrently with publish.
+func (l *sinkLine) readPage() *sinkPage {
+	p := &sinkPage{end: slices.Clone(l.at)}
+	c, looked := core.OwnCall(l.d.Project), 0
+	for len(p.messages) < sinkBatch && looked < eventLooksMax && l.e.eventsBehind(p.end) {
+		event, journal, err := l.e.nextEvent(&c, p.end, &looked)
+		if err != nil || journal == noJournal {
+			p.more = err == nil && looked >= eventLooksMax // a failed read is retried, and shows as lag
+			break
+		}
+		p.more = true
+		if l.state.Back != "" && int64(event.CreatedAt) >= l.state.End {
+			p.end[journal]-- // unread the event
+			p.endsReplay = len(p.messages) == 0
+			break
+		}
+		p.until = int64(event.CreatedAt)
+		if !l.body.wants(&event) {
+			continue
+		}
+		if m, err := messageOf(&event); err != nil {
+			p.invalid = append(p.invalid, sinkRefused{ID: event.ID, Type: event.Type, Reason: err.Error()})
+		} else {
+			p.messages = append(p.messages, m)
+		}
+	}
+	return p
 }
 
 // endReplay goes on where the sink was before.
@@ -194,16 +232,6 @@ func (l *sinkLine) mayShareBroker() (shared bool) {
 		shared = shared || ok && other.Subject != l.body.Subject && other.SameSystem(&l.body.Settings)
 	})
 	return shared
-}
-
-// enqueue adds an event to the next batch.
-func (l *sinkLine) enqueue(event *wire.Event) {
-	m, err := messageOf(event)
-	if err != nil {
-		l.refuse(event.ID, event.Type, err.Error())
-		return
-	}
-	l.rest = append(l.rest, m)
 }
 
 func messageOf(event *wire.Event) (*sinks.Message, error) {

@@ -90,3 +90,24 @@ func sellHotCode(w *basetest.World, n int) {
 	}
 	shoppers.Wait()
 }
+
+func TestPrefetchDoesNotMoveThePosition(t *testing.T) {
+	t.Parallel()
+	w := basetest.New(t, 1)
+	e := New(w.Core, w.Node, w.Offers, nil)
+	e.Queues = &queue{away: true}
+	sellHotCode(w, sinkBatch)
+	l := manualSink(w, e, &wire.SinkPut{Address: "amqp://queue.internal", Events: []string{wire.EventVoucherCreated, "redemption.succeeded"}})
+	if !l.open(t.Context()) || l.step(t.Context()) || l.ahead == nil || l.state.Read != "" {
+		t.Fatalf("after a failure: %+v", l.state)
+	}
+	broker := new(partialBroker)
+	l.to = broker
+	l.step(t.Context())
+	unsent, err := e.Events(t.Context(), w.Call, l.state.Read, 10)
+	w.OK(err)
+	l.step(t.Context())
+	if len(unsent.Data) != 1 || len(broker.singly) != sinkBatch+1 || broker.singly[sinkBatch] != unsent.Data[0].ID {
+		t.Errorf("%d events after the first batch, %d sent in total", len(unsent.Data), len(broker.singly))
+	}
+}
