@@ -7,8 +7,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/pastorders"
-	"github.com/scrip-engine/scrip/internal/table"
+	orderfile "github.com/scrip-engine/scrip/internal/importer/orders"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,11 +45,11 @@ func readOrders(path string) (_ *ordersFile, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, in.Close()) }()
-	open := func() (*table.Table, error) {
-		return table.Open(in, info.Size(), table.Options{IsHeader: pastorders.IsHeader})
+	open := func() (*spreadsheet.Table, error) {
+		return spreadsheet.Open(in, info.Size(), spreadsheet.Options{IsHeader: orderfile.IsHeader})
 	}
 	// Dates and currencies are not replayed, so ambiguous ones need no decision.
-	source, err := pastorders.Open(open, pastorders.Options{Currency: "USD", Zone: time.UTC, Dates: wire.DatesDMY})
+	source, err := orderfile.Open(open, orderfile.Options{Currency: "USD", Zone: time.UTC, Dates: wire.DatesDMY})
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +63,7 @@ func readOrders(path string) (_ *ordersFile, err error) {
 	return f, nil
 }
 
-func (f *ordersFile) add(o *pastorders.Order) error {
+func (f *ordersFile) add(o *orderfile.Order) error {
 	var itemsAmount int64
 	for i := range o.Items {
 		itemsAmount += o.Items[i].Amount.Value

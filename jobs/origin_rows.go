@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
-	"github.com/scrip-engine/scrip/internal/origin"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/dialect"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +14,9 @@ import (
 const nobodys = "none"
 
 // namesCodes reports the header of a table of codes.
-func namesCodes(cells []string) bool { return wire.NamesCodes(cells) || origin.Recognise(cells) != nil }
+func namesCodes(cells []string) bool {
+	return wire.NamesCodes(cells) || dialect.Recognise(cells) != nil
+}
 
 // headersSeen remembers that of the first rows of one file, for all its readings: where no row names codes, looking for one takes
 // most of their time.
@@ -34,7 +36,7 @@ func (h headersSeen) namesCodes(cells []string) bool {
 // translated are the rows of another shop system's file, under the columns that Scrip has.
 type translated struct {
 	rows   wire.Rows
-	from   *origin.Origin
+	from   *dialect.Origin
 	header []string
 	cells  []string // of the row that was read last, as the file has it
 }
@@ -45,10 +47,10 @@ func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*trans
 	if how.From == nobodys {
 		return nil, nil
 	}
-	from := origin.Recognise(header)
+	from := dialect.Recognise(header)
 	if how.From != "" {
 		var err error
-		if from, err = origin.Named(how.From, header); err != nil {
+		if from, err = dialect.Named(how.From, header); err != nil {
 			return nil, failf(wire.KeyInvalidPayload, "%v", err)
 		}
 	}
@@ -66,18 +68,18 @@ func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*trans
 	}
 	how.From = from.Name()
 	switch from.Unit() {
-	case origin.Major:
+	case dialect.Major:
 		how.Amounts, how.Decimal = wire.AmountsMajor, "."
-	case origin.Minor:
+	case dialect.Minor:
 		how.Amounts, how.Decimal = wire.AmountsMinor, "."
-	case origin.Unsaid:
+	case dialect.Unsaid:
 	}
 	t := &translated{rows: rows, from: from, header: header}
 	for i, name := range header {
-		if slices.ContainsFunc(how.Skip, func(skip string) bool { return origin.SameName(skip, name) }) {
+		if slices.ContainsFunc(how.Skip, func(skip string) bool { return dialect.SameName(skip, name) }) {
 			from.Skip(i)
 		}
-		if slices.ContainsFunc(how.Drop, func(drop string) bool { return origin.SameName(drop, name) }) {
+		if slices.ContainsFunc(how.Drop, func(drop string) bool { return dialect.SameName(drop, name) }) {
 			from.Drop(i)
 		}
 	}

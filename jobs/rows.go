@@ -12,9 +12,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/internal/csvrows"
-	"github.com/scrip-engine/scrip/internal/questions"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -164,7 +164,7 @@ type RowsFile struct {
 }
 
 // Rows reads a file of a job by rows that was spooled, and lends see each row that can be read. A file that cannot is a
-// *table.FileError.
+// *spreadsheet.FileError.
 func (r *Runner) Rows(ctx context.Context, name, kind, format string, see func(*Row)) (f RowsFile, err error) {
 	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: format}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
@@ -177,7 +177,7 @@ func (r *Runner) Rows(ctx context.Context, name, kind, format string, see func(*
 	})
 	var unreadable *failure
 	if errors.As(err, &unreadable) {
-		err = &table.FileError{Message: unreadable.text}
+		err = &spreadsheet.FileError{Message: unreadable.text}
 	}
 	return f, err
 }
@@ -260,8 +260,8 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 	if err != nil {
 		return nil, err
 	}
-	t, err := table.Open(&atUntilDone{s.ctx, f}, info.Size(), table.Options{IsHeader: func(cells []string) bool { return s.key(cells) >= 0 }})
-	var whole *table.FileError
+	t, err := spreadsheet.Open(&atUntilDone{s.ctx, f}, info.Size(), spreadsheet.Options{IsHeader: func(cells []string) bool { return s.key(cells) >= 0 }})
+	var whole *spreadsheet.FileError
 	if errors.As(err, &whole) {
 		return nil, failf(wire.KeyInvalidPayload, "%s", whole.Message)
 	}
@@ -269,7 +269,7 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 		return nil, err
 	}
 	if s.how != nil {
-		t.Rewrite(questions.Rewriter(t.Header(), s.how.Map))
+		t.Rewrite(mapping.Rewriter(t.Header(), s.how.Map))
 	}
 	header := (&ImportParams{Reading: s.how}).Meant(t.Header())
 	if key := s.key(header); key >= 0 {

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 )
 
 // FormatLines is a file with one JSON object a line. The engine writes it of an upload whose rows are not one object each,
@@ -32,6 +32,6 @@ func eachLine(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
 }
 
 // ReadTable lends a spooled file to read. Each call of open begins it anew.
-func (r *Runner) ReadTable(ctx context.Context, name string, o table.Options, read func(open func() (*table.Table, error)) error) error {
+func (r *Runner) ReadTable(ctx context.Context, name string, o spreadsheet.Options, read func(open func() (*spreadsheet.Table, error)) error) error {
 	return (&source{ctx: ctx, fs: r.cfg.FS, path: r.path(name)}).lendTable(o, read)
 }

@@ -14,8 +14,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/questions"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,7 +45,7 @@ type source struct {
 	ignoredLimit string
 
 	// talk is what is asked about a table that is studied, doubts what its last reading has left open, and watched its rows.
-	talk    *questions.Talk
+	talk    *mapping.Talk
 	doubts  []wire.Doubt
 	lost    []string // the columns for which it was refused
 	watched watched
@@ -181,7 +181,7 @@ func readBounded(in io.Reader) ([]byte, error) {
 	if len(body) > JSONBytesMax {
 		return nil, failf(wire.KeyPayloadTooLarge, "a JSON file has at most %d bytes; CSV may be larger", JSONBytesMax)
 	}
-	text, err := table.UTF8(body)
+	text, err := spreadsheet.UTF8(body)
 	if err != nil {
 		return body, nil // who reads it says what is wrong
 	}
@@ -203,7 +203,7 @@ func (s *source) each(yield func(record) error) error {
 		return s.eachJSON(yield)
 	}
 	if s.how != nil {
-		return s.table(s.how, false, func(_ *table.Table, codes *wire.VoucherCSV) error { return s.eachRow(codes, yield) })
+		return s.table(s.how, false, func(_ *spreadsheet.Table, codes *wire.VoucherCSV) error { return s.eachRow(codes, yield) })
 	}
 	return s.open(func(f io.Reader) error { return s.eachCSV(f, yield) })
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/questions"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -87,7 +87,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	p := ImportParams{Format: q.Format, Reading: &q.Reading}
 	var learned map[string]wire.ImportAnswer
 	if q.Format == FormatJSON {
-		talk := questions.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // a list in JSON has no questions
+		talk := mapping.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // a list in JSON has no questions
 		talk.Map(q.Reading.Map)
 		p.Reading.Map = nil
 		talk.Read(p.Reading)
@@ -95,7 +95,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 			t.report.Refused = append(t.report.Refused, "corrections are only supported for CSV and spreadsheet files: edit the JSON instead")
 		}
 		TellQuestions(talk, &t.report)
-		talk.Report(&t.report, questions.Detection{})
+		talk.Report(&t.report, mapping.Detection{})
 	} else {
 		learned, err = s.studyAsking(&p, t, add, r.paced(ctx, func(record) error { return nil }))
 	}
@@ -161,7 +161,7 @@ var ErrTooManyRows = fmt.Errorf("the file has more than %d rows", RowsMax)
 
 // refusalOf is what is wrong with a file as a whole; "" for an error that is not the file's.
 func refusalOf(err error) string {
-	var whole *table.FileError
+	var whole *spreadsheet.FileError
 	var header *wire.CSVError
 	var list *failure
 	switch {
@@ -184,7 +184,7 @@ func (s *source) kind(said string) (format string, err error) {
 		if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
 			return err
 		}
-		if head, err = table.UTF8(head[:n]); err != nil {
+		if head, err = spreadsheet.UTF8(head[:n]); err != nil {
 			return nil // a table says what is wrong
 		}
 		text := strings.TrimLeft(strings.TrimPrefix(string(head), "\ufeff"), " \t\r\n")
@@ -203,7 +203,7 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 	s.doubts = nil
 	for study := true; ; study = false {
 		again := false
-		err := s.table(p.Reading, study, func(rows *table.Table, codes *wire.VoucherCSV) error {
+		err := s.table(p.Reading, study, func(rows *spreadsheet.Table, codes *wire.VoucherCSV) error {
 			t.begin()
 			if t.header, t.digest = s.header, s.rowDigest(codes); t.check == nil {
 				codes.Unseen()
@@ -259,7 +259,7 @@ func (s *source) studyJSON(p *ImportParams, t *tally, add func(record) error) er
 }
 
 // lendTable lends the file as rows of cells. Each call of open begins it anew.
-func (s *source) lendTable(o table.Options, read func(open func() (*table.Table, error)) error) (err error) {
+func (s *source) lendTable(o spreadsheet.Options, read func(open func() (*spreadsheet.Table, error)) error) (err error) {
 	f, err := s.fs.Open(s.path, vfs.SequentialReadsOption)
 	if err != nil {
 		return fmt.Errorf("open the spooled file: %w", err)
@@ -269,12 +269,12 @@ func (s *source) lendTable(o table.Options, read func(open func() (*table.Table,
 	if err != nil {
 		return err
 	}
-	return read(func() (*table.Table, error) { return table.Open(&atUntilDone{s.ctx, f}, info.Size(), o) })
+	return read(func() (*spreadsheet.Table, error) { return spreadsheet.Open(&atUntilDone{s.ctx, f}, info.Size(), o) })
 }
 
 // openTable opens a file of codes as rows of cells.
-func (s *source) openTable(read func(*table.Table) error) error {
-	return s.lendTable(table.Options{IsHeader: s.seen.namesCodes}, func(open func() (*table.Table, error)) error {
+func (s *source) openTable(read func(*spreadsheet.Table) error) error {
+	return s.lendTable(spreadsheet.Options{IsHeader: s.seen.namesCodes}, func(open func() (*spreadsheet.Table, error)) error {
 		rows, err := open()
 		if err != nil {
 			return err
@@ -284,9 +284,9 @@ func (s *source) openTable(read func(*table.Table) error) error {
 }
 
 // table opens the file as rows of codes.
-func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Table, *wire.VoucherCSV) error) error {
-	return s.openTable(func(rows *table.Table) (err error) {
-		rows.Rewrite(questions.Rewriter(rows.Header(), how.Map))
+func (s *source) table(how *wire.ImportReading, study bool, read func(*spreadsheet.Table, *wire.VoucherCSV) error) error {
+	return s.openTable(func(rows *spreadsheet.Table) (err error) {
+		rows.Rewrite(mapping.Rewriter(rows.Header(), how.Map))
 		s.watched.Rows, s.watched.header = rows, slices.Clone(rows.Header())
 		header, in := rows.Header(), wire.Rows(&s.watched)
 		if s.from, err = translate(header, rows, how); err != nil {

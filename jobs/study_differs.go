@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -46,12 +46,12 @@ func (t *tally) keepForLater(rec *record) {
 func (s *source) rowDigest(codes *wire.VoucherCSV) func() uint32 {
 	var unread []string
 	for _, c := range codes.Columns() {
-		if c.Field == "" || c.Field == wire.MeansPIN || questions.IsSecret(c.Name) || strings.HasPrefix(c.Field, "metadata.") {
+		if c.Field == "" || c.Field == wire.MeansPIN || mapping.IsSecret(c.Name) || strings.HasPrefix(c.Field, "metadata.") {
 			unread = append(unread, strings.TrimSpace(c.Name))
 		}
 	}
 	for _, name := range s.watched.header { // another system's file has other names than those that are read
-		if questions.IsSecret(name) {
+		if mapping.IsSecret(name) {
 			unread = append(unread, strings.TrimSpace(name))
 		}
 	}

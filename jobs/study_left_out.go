@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -77,7 +77,7 @@ func (s *source) findTwins(t *tally, pace func(record) error) (lines []int, err 
 	if l == nil || len(l.declined)+len(l.struck) == 0 {
 		return nil, nil
 	}
-	err = s.table(&t.q.Reading, false, func(_ *table.Table, codes *wire.VoucherCSV) error {
+	err = s.table(&t.q.Reading, false, func(_ *spreadsheet.Table, codes *wire.VoucherCSV) error {
 		losing := s.losing(t)
 		return s.eachRow(codes, func(rec record) error {
 			if rec.bad != nil {
@@ -92,7 +92,7 @@ func (s *source) findTwins(t *tally, pace func(record) error) (lines []int, err 
 				s.twins = append(s.twins, rec.line)
 			}
 			if len(lines)+len(t.q.Reading.Outdated) > outdatedMax && len(lines) > 0 {
-				return &table.FileError{Message: fmt.Sprintf("more than %d rows repeat a skipped code: remove them from the file", outdatedMax)}
+				return &spreadsheet.FileError{Message: fmt.Sprintf("more than %d rows repeat a skipped code: remove them from the file", outdatedMax)}
 			}
 			return pace(rec)
 		})

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/dialect"
 	"github.com/scrip-engine/scrip/internal/messages"
-	"github.com/scrip-engine/scrip/internal/origin"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -81,7 +81,7 @@ func (s *source) droppedColumns(t *tally) (sense *wire.HeaderSense, all []droppe
 }
 
 func (t *tally) dropsColumn(name string) bool {
-	return slices.ContainsFunc(t.drops, func(drop string) bool { return origin.SameName(drop, name) })
+	return slices.ContainsFunc(t.drops, func(drop string) bool { return dialect.SameName(drop, name) })
 }
 
 // skips reports a loss for which a code is left out.

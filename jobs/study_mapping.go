@@ -7,22 +7,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/questions"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // survey applies the mapping and raises questions about the remaining unknown columns. Exports of
 // known systems raise none.
-func (s *source) survey(q *Asked, pace func(record) error) (talk *questions.Talk, err error) {
-	err = s.openTable(func(rows *table.Table) error {
+func (s *source) survey(q *Asked, pace func(record) error) (talk *mapping.Talk, err error) {
+	err = s.openTable(func(rows *spreadsheet.Table) error {
 		header := rows.Header()
-		talk = questions.NewTalk(ListOfCodes, header, q.Reading.Answers, q.Memory)
+		talk = mapping.NewTalk(ListOfCodes, header, q.Reading.Answers, q.Memory)
 		known, err := bindMapping(talk, header, &q.Reading)
 		if err != nil || wire.IsOfRejects(header) {
 			return err
 		}
-		list, err := questions.OfCodes(header, q.Reading, q.Now)
+		list, err := mapping.OfCodes(header, q.Reading, q.Now)
 		if err != nil {
 			return err
 		}
@@ -34,7 +34,7 @@ func (s *source) survey(q *Asked, pace func(record) error) (talk *questions.Talk
 		}
 		for row := int64(1); ; row++ {
 			cells, err := rows.Read()
-			var bad *table.RowError
+			var bad *spreadsheet.RowError
 			if errors.Is(err, io.EOF) {
 				break
 			} else if err != nil && !errors.As(err, &bad) {
@@ -55,7 +55,7 @@ func (s *source) survey(q *Asked, pace func(record) error) (talk *questions.Talk
 }
 
 // bindMapping compiles the mapping into how, and reports whether the file has a known export format.
-func bindMapping(talk *questions.Talk, header []string, how *wire.ImportReading) (known bool, err error) {
+func bindMapping(talk *mapping.Talk, header []string, how *wire.ImportReading) (known bool, err error) {
 	talk.Map(how.Map)
 	sense, err := wire.SenseOf(header, *how)
 	if err != nil {
@@ -82,8 +82,8 @@ func bindMapping(talk *questions.Talk, header []string, how *wire.ImportReading)
 }
 
 // detection describes the last reading for the mapping table.
-func (t *tally) detection(how *wire.ImportReading) questions.Detection {
-	d := questions.Detection{Settings: map[string]string{}, Unconfirmed: map[string]string{}, Value: questions.CodeValue}
+func (t *tally) detection(how *wire.ImportReading) mapping.Detection {
+	d := mapping.Detection{Settings: map[string]string{}, Unconfirmed: map[string]string{}, Value: mapping.CodeValue}
 	if how.From != nobodys {
 		d.Settings["format"] = how.From
 	}
@@ -121,15 +121,15 @@ func (t *tally) previewing(add func(record) error) func(record) error {
 		if err := add(rec); err != nil || r.Codes == before {
 			return err
 		}
-		kind := questions.CodeType(rec.item)
-		if len(r.Preview) >= 3 && slices.ContainsFunc(r.Preview, func(row wire.ImportRow) bool { return questions.CodeType(row.As) == kind }) {
+		kind := mapping.CodeType(rec.item)
+		if len(r.Preview) >= 3 && slices.ContainsFunc(r.Preview, func(row wire.ImportRow) bool { return mapping.CodeType(row.As) == kind }) {
 			return nil
 		}
 		row, balance := t.rowOf(&rec, ""), int64(0)
 		if rec.item.Gift != nil {
 			balance = moneyLeft(rec.item)
 		}
-		row.OrderBefore, row.OrderAfter = questions.SampleOrder(rec.item, balance, t.q.Reading.Currency)
+		row.OrderBefore, row.OrderAfter = mapping.SampleOrder(rec.item, balance, t.q.Reading.Currency)
 		r.Preview = append(r.Preview, row)
 		return nil
 	}

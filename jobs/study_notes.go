@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/origin"
+	"github.com/scrip-engine/scrip/internal/importer/dialect"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -80,11 +80,11 @@ func (t *tally) noteSums() {
 // isPreset reports the columns of an export for which nobody chose any, here or at Voucherify. They are also those with
 // which people begin a file.
 func isPreset(columns []wire.ImportColumn) bool {
-	if n := len(columns); n > 0 && origin.SameName(columns[n-1].Name, "currency") {
+	if n := len(columns); n > 0 && dialect.SameName(columns[n-1].Name, "currency") {
 		columns = columns[:n-1]
 	}
 	return slices.EqualFunc(columns, []string{"code", "voucher_type", "value", "discount_type"}, func(c wire.ImportColumn, name string) bool {
-		return origin.SameName(c.Name, name)
+		return dialect.SameName(c.Name, name)
 	})
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -59,11 +59,11 @@ func (t *tally) refuseFor(err error) error {
 }
 
 // TellQuestions adds to a report what was asked and answered, after the last question. It refuses answers that belong to none.
-func TellQuestions(talk *questions.Talk, r *wire.ImportReport) {
+func TellQuestions(talk *mapping.Talk, r *wire.ImportReport) {
 	r.Questions, r.Answered = talk.Questions()
 	var before []string
 	for _, q := range r.Answered {
-		if column := cmp.Or(q.Column, questions.Chosen(&q).Column); q.Remembered && column != "" && !slices.Contains(before, column) {
+		if column := cmp.Or(q.Column, mapping.Chosen(&q).Column); q.Remembered && column != "" && !slices.Contains(before, column) {
 			before = append(before, column)
 		}
 	}

@@ -22,8 +22,8 @@ type place struct {
 
 // dryRun is what a dry run says of a file. No sentence may be added there that the German console does not know.
 var dryRun = []place{
-	{"../wire/csv_*.go", nil}, {"../wire/voucher_*.go", nil}, {"../internal/origin/*.go", nil}, {"../internal/table/*.go", nil},
-	{"../jobs/study*.go", nil}, {"../jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/spelling/persons.go", nil},
+	{"../wire/csv_*.go", nil}, {"../wire/voucher_*.go", nil}, {"../internal/importer/dialect/*.go", nil}, {"../internal/importer/spreadsheet/*.go", nil},
+	{"../jobs/study*.go", nil}, {"../jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/importer/spelling/persons.go", nil},
 }
 
 // elsewhere the server refuses people and programs alike.

@@ -2,7 +2,7 @@ package wire
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // The bounds of a message (P10). The size of a body as a whole is bounded by

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // told reads a file once, and tells all that can be known of it, and how many rows were like an earlier one.

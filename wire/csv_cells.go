@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/spelling"
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // Cells as people and spreadsheets write them. All of this is for files that were studied

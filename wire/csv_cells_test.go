@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // understood reads a file as an import does: studied, and again if its rows mean something else. Each

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // Checks of a file as a whole: whether it is a CSV file, in which unit its money is, and

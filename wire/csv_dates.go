@@ -7,8 +7,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/internal/spelling"
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // dateOrder is in which order a date of three numbers has them.

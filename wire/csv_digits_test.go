@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // Without this a file of a system that counts two decimals for krónur is worth a hundred times as much here.

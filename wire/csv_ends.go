@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // The first and the last day of a code, also in words: until 31.12.2027, end of March 2027, 12 months.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // metadataPrefix begins the name of a column that is metadata, whatever it is called.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // Lists with cards and discounts side by side: words for kinds that nobody knows, which are asked about one by one, and columns

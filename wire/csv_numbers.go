@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/spelling"
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // numeral is a number as a person or a program wrote it: 1250, 12,5, $1,000.00, 10 %. Which of its

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // CSVReader reads rows of RFC 4180: cells parted by commas, a cell in quotes

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // A spreadsheet runs =1+1, makes a number of 000123, +49 151 and 1E5, and a date of MAR-12. An

@@ -3,8 +3,8 @@ package wire
 import (
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/spelling"
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // csvBlocked is for a column that says what active denies, or since when: Deleted at.

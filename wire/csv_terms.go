@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // A value that says its terms, too: 20% (max £15), £5 off when you spend £25. One word that is not known leaves the cell as it is.

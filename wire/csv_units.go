@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // countedHeader finds the column that a name with such a word means.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/csvrows"
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // Rows are the rows below the header of a file, of whatever kind the file is.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // Days of the week and hours of the day as people write them: Mon-Fri, weekends, 3pm-5pm. A word that is not known refuses the cell.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // Years of two digits between points. Most people write 27.01.31 for a day of 2031; in Hungary and East Asia it is one of 2027.

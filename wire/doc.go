@@ -33,7 +33,7 @@
 //
 // The package refuses to decide anything about the business: it knows what a
 // negative amount looks like, not whether a code may be redeemed. It has no state. Of the project it
-// imports coupon, and for files internal/csvrows, internal/spelling and internal/vocabulary.
+// imports coupon, and for files internal/importer/csvrows, internal/importer/spelling and internal/importer/vocabulary.
 //
 // The encoders of frequent answers are generated from the struct tags (encode.go). The decoders of
 // the hot requests are written by hand: most of their fields also accept what shops send beside the
@@ -47,7 +47,7 @@
 //	errors.go             the body of an error
 //	not_supported.go      fields of Voucherify's that this version refuses
 //	unknown_fields.go     fields that nobody knows: which are ignored, which refused
-//	names_table.go        other names of fields; those of columns are in internal/vocabulary; names.go how to ask for them
+//	names_table.go        other names of fields; those of columns are in internal/importer/vocabulary; names.go how to ask for them
 //	nearest.go            which word a misspelt one was probably meant to be
 //	meant_field.go        shows what to write in place of another program's field
 //	weighing_words.go     names that may mean money, a limit or an end; figures.go columns that may, by their cells
@@ -139,12 +139,12 @@
 //	audit.go              the audit log
 //	node.go               nodes
 //
-// Files of codes (CSV) as a whole. Package internal/table parts their rows and cells:
+// Files of codes (CSV) as a whole. Package internal/importer/spreadsheet parts their rows and cells:
 //
 //	csv_reader.go         rows and cells for jobs that earlier versions began
 //	csv_study.go          reads a file to find out how it is meant
 //	csv_understand.go     what 5000 or 01/02 means, by all rows; what a file would lose
-//	csv_checks.go         commas, semicolons or tabs there; else internal/table/text.go
+//	csv_checks.go         commas, semicolons or tabs there; else internal/importer/spreadsheet/text.go
 //	csv_not_codes.go      rows that are no codes: sums, notes, errors of a spreadsheet
 //	csv_alike.go          remembers rows that say the same
 //	csv_sheet.go          cells that a spreadsheet (Excel) would run as a formula, or change

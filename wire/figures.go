@@ -7,7 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // A column whose name nobody knows, and may be that of money, a limit, an end or a state, is judged by its cells:

@@ -7,8 +7,8 @@ import (
 	"io"
 	"os"
 
-	"github.com/scrip-engine/scrip/internal/pastorders"
-	rows "github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/orders"
+	rows "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -65,6 +65,6 @@ func (c *historyImportCmd) withCustomers() (io.ReadSeeker, error) {
 		}
 	}
 	var out bytes.Buffer
-	err := pastorders.AddCustomers(&out, tables[0], tables[1])
+	err := orders.AddCustomers(&out, tables[0], tables[1])
 	return bytes.NewReader(out.Bytes()), err
 }

@@ -6,7 +6,7 @@ import (
 	"os"
 	"strings"
 
-	rows "github.com/scrip-engine/scrip/internal/table"
+	rows "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -13,8 +13,8 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/heading"
-	lists "github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
+	lists "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -223,7 +223,7 @@ func (c *publishCmd) eachInFile(yield func(wire.Customer, error) bool) (more boo
 	if !namesCustomers(header) {
 		return yield(wire.Customer{}, usage(fmt.Errorf("--from %s: the first line has none of the columns source_id, email and phone", c.From)))
 	}
-	columns := heading.Customers.Of(header)
+	columns := headers.Customers.Of(header)
 	for {
 		row, err := rows.Read()
 		if errors.Is(err, io.EOF) {
@@ -243,16 +243,16 @@ func (c *publishCmd) eachInFile(yield func(wire.Customer, error) bool) (more boo
 }
 
 // customerOf reads who stands in a row, as an import of customers does.
-func customerOf(columns []heading.Column, row []string) (wire.Customer, error) {
+func customerOf(columns []headers.Column, row []string) (wire.Customer, error) {
 	said := map[string]any{}
 	for i, cell := range row[:min(len(row), len(columns))] {
-		cell = heading.Cell(cell)
-		if wrong := heading.NoName(columns[i].Member, cell); wrong != "" {
+		cell = headers.Cell(cell)
+		if wrong := headers.NoName(columns[i].Member, cell); wrong != "" {
 			return wire.Customer{}, fmt.Errorf("%s is %q, which %s", columns[i].Member, cell, wrong)
 		}
 		said[columns[i].MemberOf(cell)] = cell
 	}
-	heading.WholeName(said)
+	headers.WholeName(said)
 	text := func(member string) string {
 		cell, _ := said[member].(string)
 		return cell
@@ -285,7 +285,7 @@ func customersIn(f *os.File) (*lists.Table, error) {
 }
 
 func namesCustomers(header []string) bool {
-	return slices.ContainsFunc(heading.Customers.Of(header), func(c heading.Column) bool {
+	return slices.ContainsFunc(headers.Customers.Of(header), func(c headers.Column) bool {
 		return slices.Contains([]string{"source_id", "email", "phone"}, c.Member)
 	})
 }

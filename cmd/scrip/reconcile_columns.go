@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
 )
 
 // knownColumn is something that a list may have of a redemption.
@@ -122,5 +122,5 @@ func (c *readColumns) cell(cells []string, column string) string {
 	if !ok || i >= len(cells) {
 		return ""
 	}
-	return strings.TrimSpace(heading.Cell(strings.TrimSpace(cells[i])))
+	return strings.TrimSpace(headers.Cell(strings.TrimSpace(cells[i])))
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/heading"
-	files "github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
+	files "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -100,7 +100,7 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 	state, kind := strings.ToUpper(l.cell("state")), strings.ToUpper(l.cell("object")+" "+l.cell("kind"))
 	row = &reconciled{Line: line, Code: l.cell("code"), Order: l.cell("order"), Kind: kindRedemption, cells: l.cells}
 	for _, column := range [...]string{"order", "customer"} {
-		if wrong := heading.NoName("source_id", l.cell(column)); wrong != "" {
+		if wrong := headers.NoName("source_id", l.cell(column)); wrong != "" {
 			row.fail(l.cell(column) + " " + wrong)
 		}
 	}

@@ -11,15 +11,15 @@ import (
 // layers lists the packages from the lowest layer to the highest, as docs/concepts/architecture.md
 // shows them. A package may import lower layers, and nothing of its own.
 var layers = [][]string{
-	{"internal/clock", "internal/loglimit", "internal/tracing", "internal/invariant", "internal/uring", "internal/crew", "internal/machine", "internal/binread", "internal/spelling", "internal/messages", "internal/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
-	{"internal/origin", "internal/arena", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
+	{"internal/clock", "internal/loglimit", "internal/tracing", "internal/invariant", "internal/uring", "internal/crew", "internal/machine", "internal/binread", "internal/importer/spelling", "internal/messages", "internal/importer/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
+	{"internal/importer/dialect", "internal/arena", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
 	{"internal/objects"},
 	{"coupon"},
-	{"internal/csvrows"},
-	{"wire", "internal/table"},
-	{"internal/heading", "internal/eventtypes"},
-	{"shard", "catalog", "promo", "bloom", "staff", "internal/pastorders"},
-	{"internal/questions"},
+	{"internal/importer/csvrows"},
+	{"wire", "internal/importer/spreadsheet"},
+	{"internal/importer/headers", "internal/eventtypes"},
+	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders"},
+	{"internal/importer/mapping"},
 	{"raftstore", "history", "filter"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
 	{"languages"},

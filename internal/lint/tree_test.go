@@ -44,6 +44,9 @@ func packageOf(dir string) string {
 	if strings.HasPrefix(dir, baseTest) {
 		return baseTest
 	}
+	if strings.HasPrefix(dir, "internal/importer/") { // each has its own layer
+		return strings.Join(parts[:3], "/")
+	}
 	if parts[0] == "internal" && len(parts) > 1 {
 		return parts[0] + "/" + parts[1]
 	}

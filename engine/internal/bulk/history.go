@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/pastorders"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/orders"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -87,13 +87,13 @@ func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHi
 	}
 	defer r.Discard(upload)
 	put = &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
-	err = r.ReadTable(ctx, upload, table.Options{IsHeader: pastorders.IsHeader}, func(open func() (*table.Table, error)) error {
-		options := pastorders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign))}
+	err = r.ReadTable(ctx, upload, spreadsheet.Options{IsHeader: orders.IsHeader}, func(open func() (*spreadsheet.Table, error)) error {
+		options := orders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign))}
 		file, saved, err := openOrders(open, options, how, e.memory(c), report)
 		learned = saved
 		e.stopAtQuestions(c, report)
 		if len(report.Refused) > 0 {
-			return &table.FileError{Message: strings.Join(report.Refused, ". ")}
+			return &spreadsheet.FileError{Message: strings.Join(report.Refused, ". ")}
 		}
 		if err == nil {
 			err = e.spoolOrders(ctx, file, &put.NewJob)
@@ -108,25 +108,25 @@ func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHi
 		return put, report, learned, nil
 	}
 	r.Discard(put.Spool)
-	if bad := (*table.FileError)(nil); errors.As(err, &bad) {
+	if bad := (*spreadsheet.FileError)(nil); errors.As(err, &bad) {
 		return nil, report, nil, core.Fail(c, wire.KeyInvalidPayload, bad.Message)
 	}
 	return nil, report, nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
 }
 
 // spoolOrders writes the file of the job, one order a line.
-func (e *Bulk) spoolOrders(ctx context.Context, file *pastorders.File, job *catalog.NewJob) (err error) {
+func (e *Bulk) spoolOrders(ctx context.Context, file *orders.File, job *catalog.NewJob) (err error) {
 	in, out := io.Pipe()
 	written := make(chan int64)
 	go func() {
-		orders, buffer := int64(0), bufio.NewWriter(out)
+		count, buffer := int64(0), bufio.NewWriter(out)
 		lines := json.NewEncoder(buffer)
-		err := file.Each(func(o *pastorders.Order) error { orders++; return lines.Encode(o) })
-		if err == nil && orders == 0 {
-			err = &table.FileError{Message: "The file has no orders"}
+		err := file.Each(func(o *orders.Order) error { count++; return lines.Encode(o) })
+		if err == nil && count == 0 {
+			err = &spreadsheet.FileError{Message: "The file has no orders"}
 		}
 		out.CloseWithError(errors.Join(err, buffer.Flush()))
-		written <- orders
+		written <- count
 	}()
 	job.Spool, job.Digest, _, err = e.Jobs.Runner.Spool(ctx, in, coupon.UploadBytesMax)
 	in.CloseWithError(err) // where it was not read to its end

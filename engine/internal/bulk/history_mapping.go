@@ -4,9 +4,9 @@ import (
 	"errors"
 	"io"
 
-	"github.com/scrip-engine/scrip/internal/pastorders"
-	"github.com/scrip-engine/scrip/internal/questions"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/importer/orders"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,19 +16,19 @@ const listOfOrders = "orders"
 
 // openOrders opens a file of orders with its mapping and answers, and adds the mapping table and the
 // questions to the report, even if the file is rejected. learned is for the project to save.
-func openOrders(open func() (*table.Table, error), o pastorders.Options, hints wire.ImportHints, memory map[string]wire.ImportAnswer, report *wire.ImportReport) (file *pastorders.File, learned map[string]wire.ImportAnswer, err error) {
+func openOrders(open func() (*spreadsheet.Table, error), o orders.Options, hints wire.ImportHints, memory map[string]wire.ImportAnswer, report *wire.ImportReport) (file *orders.File, learned map[string]wire.ImportAnswer, err error) {
 	rows, err := open()
 	if err != nil {
 		return nil, nil, err
 	}
-	talk := questions.NewTalk(listOfOrders, rows.Header(), hints.Answers, memory)
+	talk := mapping.NewTalk(listOfOrders, rows.Header(), hints.Answers, memory)
 	talk.Map(hints.Map)
 	o.Generic, o.SumLines = talk.Setting("format") != "", talk.Setting("total") == "lines"
-	fields, format := pastorders.Detect(rows.Header(), o.Generic)
+	fields, format := orders.Detect(rows.Header(), o.Generic)
 	how := wire.ImportReading{ImportHints: wire.ImportHints{Dates: hints.Dates}}
 	talk.Bind(fields, nil, &how)
 	rows.Rewrite(talk.Observe)
-	list := questions.OfOrders(rows.Header(), talk.Fields())
+	list := mapping.OfOrders(rows.Header(), talk.Fields())
 	if err := addRows(rows, &list.Survey); err != nil {
 		return nil, nil, err
 	}
@@ -36,18 +36,18 @@ func openOrders(open func() (*table.Table, error), o pastorders.Options, hints w
 		list.Ask(talk)
 	}
 	talk.Read(&how)
-	rewritten := func() (*table.Table, error) {
+	rewritten := func() (*spreadsheet.Table, error) {
 		t, err := open()
 		if err == nil {
-			t.Rewrite(questions.Rewriter(t.Header(), how.Map))
+			t.Rewrite(mapping.Rewriter(t.Header(), how.Map))
 		}
 		return t, err
 	}
 	for again := true; again; again = err != nil && talk.Doubts(file.Doubts(), &how) {
 		o.Dates, o.Amounts, o.Meanings = how.Dates, how.Amounts, how.Meanings
-		file, err = pastorders.Open(rewritten, o)
+		file, err = orders.Open(rewritten, o)
 	}
-	d := questions.Detection{Settings: file.Settings(), Value: func(_, cell string) string { return file.StatusOf(cell) }}
+	d := mapping.Detection{Settings: file.Settings(), Value: func(_, cell string) string { return file.StatusOf(cell) }}
 	if format != "" {
 		d.Settings["format"] = format
 	}
@@ -60,10 +60,10 @@ func openOrders(open func() (*table.Table, error), o pastorders.Options, hints w
 }
 
 // addRows gives a survey all rows that can be read.
-func addRows(rows *table.Table, to *questions.Survey) error {
+func addRows(rows *spreadsheet.Table, to *mapping.Survey) error {
 	for {
 		cells, err := rows.Read()
-		var bad *table.RowError
+		var bad *spreadsheet.RowError
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil

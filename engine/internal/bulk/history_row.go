@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/pastorders"
+	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +19,7 @@ import (
 // Each step can be repeated. So a job goes on after a crash, and a file that is sent again adds what was missing.
 
 func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
-	o := new(pastorders.Order)
+	o := new(orders.Order)
 	if err := json.Unmarshal(row, o); err != nil {
 		return r, core.Fail(c, wire.KeyInvalidPayload, "The order cannot be read: "+err.Error())
 	}
@@ -45,7 +45,7 @@ func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
 	return r, nil
 }
 
-func customerOf(o *pastorders.Order) *wire.Customer {
+func customerOf(o *orders.Order) *wire.Customer {
 	if o.Customer == (wire.Person{}) {
 		return nil
 	}
@@ -54,7 +54,7 @@ func customerOf(o *pastorders.Order) *wire.Customer {
 
 // writePastOrder writes an order that is not there yet. One that is there may have been changed here: the file only says that
 // it was paid or cancelled since. over: the order is cancelled or was exchanged, so the codes of the file do not fit it.
-func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *pastorders.Order) (over bool, err error) {
+func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *orders.Order) (over bool, err error) {
 	was, err := e.offers.FindOrder(ctx, &c, offers.ProjectOf(&c, e.core.Catalog.View()), o.Number)
 	if err != nil {
 		return false, err
@@ -76,7 +76,7 @@ func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *pastorders.Or
 }
 
 // writePastCodes writes a redemption for each code that is known here, and names the others.
-func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *pastorders.Order) error {
+func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *orders.Order) error {
 	var known []pastCode
 	var unknown []string
 	var l shard.Look
@@ -117,7 +117,7 @@ type pastCode struct {
 
 // redeemedOrder is the order as its redemptions have it, by which a return is computed. It never has more left to refund than
 // the customer has paid and not got back: what other discounts and cards took, and what was refunded, is off its amount.
-func redeemedOrder(o *pastorders.Order, known []pastCode) wire.Order {
+func redeemedOrder(o *orders.Order, known []pastCode) wire.Order {
 	order := wire.Order{SourceID: o.Number, Currency: o.Currency, Amount: wire.Some[int64](0)}
 	if o.Unclear {
 		return order

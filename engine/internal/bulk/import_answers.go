@@ -11,12 +11,12 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What was answered about a list is a document of the project, one for each column. Package questions makes its key.
+// What was answered about a list is a document of the project, one for each column. Package mapping makes its key.
 
 var answerKind = core.DocumentKind{Kind: catalog.DocumentImportAnswer, Name: "import answer", Op: core.OpImportAnswer, Invalid: wire.KeyInvalidPayload}
 
@@ -122,7 +122,7 @@ func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 	case err == nil:
 		file, corrected := p.File, p.Corrected
 		p.File, p.Corrected = nil, nil // the questions come first
-		p.Ask(questions.ForJob(open))
+		p.Ask(mapping.ForJob(open))
 		p.File, p.Corrected = file, corrected
 		p.Fit()
 	case answered || !errors.Is(err, core.ErrOlderNodes):

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -271,7 +271,7 @@ func TestQuestionsShowWhatMatters(t *testing.T) {
 	const file = "Card number,Balance,Remarks\nREM-1,30.50,refunded in cash\nREM-2,20.50,\n"
 	q := w.dry("", file, "").Questions[0]
 	w.hasAll(q, `"values":[{"value":"refunded in cash","rows":1,"line":2,"code":"REM-1"}]`)
-	w.hasAll(questions.ForJob([]wire.ImportQuestion{q}), "!REM-1", "!refunded")
+	w.hasAll(mapping.ForJob([]wire.ImportQuestion{q}), "!REM-1", "!refunded")
 	w.hasAll(w.dry("", file, ""), `"codes_count":2`, `"refused":[]`, `!"inactive_count"`) // what a program gets
 	w.hasAll(w.dry("", file, q.ID+"c"), `"codes_count":1`, "the row is skipped, based on your answer")
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "c"}}, file)

@@ -17,7 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -41,7 +41,7 @@ type matchingRow struct {
 
 var (
 	matchingHeader = []string{"id", "code", "set", "was"}
-	matchingCells  = map[string]heading.Column{"id": {Member: "id"}, "code": {Member: "code"}, "set": {Member: "set"}, "was": {Member: "was"}}
+	matchingCells  = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}, "set": {Member: "set"}, "was": {Member: "was"}}
 )
 
 // PreviewMatching says how many codes a change of all that match would touch.

@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -28,7 +28,7 @@ import (
 type rowKind struct {
 	read func(e *Bulk, c *core.Call, row []byte) (readRow, error)
 	// columns are those of a CSV file that are no metadata.
-	columns heading.Table
+	columns headers.Table
 	needs   []string // of them
 	schema  string   // of its metadata
 	persons bool
@@ -38,11 +38,11 @@ type rowKind struct {
 func rowKindOf(kind string) rowKind {
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata:
-		return rowKind{read: (*Bulk).customerRow, list: "customers", columns: heading.Customers, schema: offers.SchemaCustomer, persons: true}
+		return rowKind{read: (*Bulk).customerRow, list: "customers", columns: headers.Customers, schema: offers.SchemaCustomer, persons: true}
 	case wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata:
-		return rowKind{read: (*Bulk).productRow, list: "products", columns: heading.Products, needs: []string{"source_id"}, schema: offers.SchemaProduct}
+		return rowKind{read: (*Bulk).productRow, list: "products", columns: headers.Products, needs: []string{"source_id"}, schema: offers.SchemaProduct}
 	case wire.AsyncSKUsImport:
-		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: heading.SKUs, needs: []string{"product_id", "source_id"}, schema: offers.SchemaSKU}
+		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: headers.SKUs, needs: []string{"product_id", "source_id"}, schema: offers.SchemaSKU}
 	case wire.AsyncOrdersImport:
 		return rowKind{read: (*Bulk).orderRow}
 	case wire.AsyncHistoryImport:
@@ -50,11 +50,11 @@ func rowKindOf(kind string) rowKind {
 	case wire.AsyncVouchersUpdate, wire.AsyncVouchersMetadata:
 		return rowKind{read: (*Bulk).voucherRow}
 	case wire.AsyncVouchersMatching:
-		return rowKind{read: (*Bulk).matchingChange, columns: heading.Table{Own: matchingCells}, needs: []string{"id"}}
+		return rowKind{read: (*Bulk).matchingChange, columns: headers.Table{Own: matchingCells}, needs: []string{"id"}}
 	case wire.AsyncVouchersMatchingDelete:
-		return rowKind{read: (*Bulk).matchingDeletion, columns: heading.Table{Own: matchingCells}, needs: []string{"id"}}
+		return rowKind{read: (*Bulk).matchingDeletion, columns: headers.Table{Own: matchingCells}, needs: []string{"id"}}
 	case wire.AsyncVouchersUndo:
-		return rowKind{read: (*Bulk).undoRow, columns: heading.Table{Own: undoCells}, needs: []string{"id"}}
+		return rowKind{read: (*Bulk).undoRow, columns: headers.Table{Own: undoCells}, needs: []string{"id"}}
 	}
 	return rowKind{}
 }
@@ -213,7 +213,7 @@ func (j *jobRunner) RowKey(kind string, header []string) int {
 	k := rowKindOf(kind)
 	columns := k.columns.Of(header)
 	for _, member := range [...]string{"source_id", "email", "phone", "id", "name"} {
-		at := slices.IndexFunc(columns, func(c heading.Column) bool { return c.Member == member })
+		at := slices.IndexFunc(columns, func(c headers.Column) bool { return c.Member == member })
 		if at >= 0 || len(k.needs) > 0 {
 			return at
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -25,7 +25,7 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 		if cell == "" {
 			continue
 		}
-		if columns[i].As == heading.Nothing {
+		if columns[i].As == headers.Nothing {
 			secret = append(secret, cell)
 			continue
 		}
@@ -73,34 +73,34 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	object, metadata, address := map[string]any{}, map[string]json.RawMessage{}, map[string]string{}
 	own, unit := ownExport(header), unitOfPrices(header, cells)
 	for i, cell := range cells {
-		cell = heading.Cell(cell)
+		cell = headers.Cell(cell)
 		if i >= len(header) {
 			return nil, core.Fail(c, wire.KeyInvalidPayload, "The row has more cells than the header")
 		}
 		column := columns[i]
-		column.Member, cell = column.MemberOf(cell), heading.Plain(column.Member, cell)
-		if wrong := heading.NoName(column.Member, cell); wrong != "" {
+		column.Member, cell = column.MemberOf(cell), headers.Plain(column.Member, cell)
+		if wrong := headers.NoName(column.Member, cell); wrong != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "is "+strconv.Quote(cell)+", which "+wrong)
 		}
 		switch part, isAddress := strings.CutPrefix(column.Member, "address."); {
-		case cell == "" || column.As == heading.Nothing || column.As == heading.Home:
+		case cell == "" || column.As == headers.Nothing || column.As == headers.Home:
 		case isAddress:
 			address[part] = cell
 		case k.persons && header[i] == "address" && strings.HasPrefix(cell, "{"): // as an export has it
 			if json.Unmarshal([]byte(cell), &address) != nil {
 				return nil, core.Field(c, wire.KeyInvalidPayload, "address", "must be a JSON object")
 			}
-		case column.As == heading.Metadata:
+		case column.As == headers.Metadata:
 			if json.Unmarshal([]byte(cell), &metadata) != nil {
 				return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "must be a JSON object")
 			}
 		case own && reported(header[i]) || unit != "" && header[i] == priceUnit:
-		case column.As == heading.Money && unit == wire.AmountsMinor:
+		case column.As == headers.Money && unit == wire.AmountsMinor:
 			if !json.Valid([]byte(cell)) {
 				return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "must be in minor units, as in the export")
 			}
 			object[column.Member] = json.RawMessage(cell)
-		case own && column.As == heading.Day:
+		case own && column.As == headers.Day:
 			object[column.Member] = cell
 		case column.Member == "currency":
 			object[column.Member] = currency
@@ -126,7 +126,7 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 
 // joinObject puts together what several columns have said.
 func joinObject(object map[string]any, metadata map[string]json.RawMessage, address map[string]string) ([]byte, error) {
-	heading.WholeName(object)
+	headers.WholeName(object)
 	if len(metadata) > 0 {
 		object["metadata"] = metadata
 	}
@@ -137,11 +137,11 @@ func joinObject(object map[string]any, metadata map[string]json.RawMessage, addr
 }
 
 // currencyOfPrices is what a row says, or else home, the project's.
-func currencyOfPrices(c *core.Call, home string, columns []heading.Column, cells []string) (string, error) {
-	cell := func(member string) (string, heading.Kind) {
-		i := slices.IndexFunc(columns, func(column heading.Column) bool { return column.Member == member })
+func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells []string) (string, error) {
+	cell := func(member string) (string, headers.Kind) {
+		i := slices.IndexFunc(columns, func(column headers.Column) bool { return column.Member == member })
 		if i < 0 || i >= len(cells) {
-			return "", heading.Nothing
+			return "", headers.Nothing
 		}
 		return strings.TrimSpace(cells[i]), columns[i].As
 	}
@@ -150,7 +150,7 @@ func currencyOfPrices(c *core.Call, home string, columns []heading.Column, cells
 	switch {
 	case said == "":
 		return home, nil
-	case as != heading.Home:
+	case as != headers.Home:
 		return wire.CurrencyOf(said), nil
 	case price == "":
 		return home, nil
@@ -190,9 +190,9 @@ func reported(header string) bool {
 	return header == "id" || header == "created_at" || header == "updated_at"
 }
 
-func valueOf(c *core.Call, r *heading.Column, cell, currency, dates string) (any, error) {
+func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any, error) {
 	switch r.As {
-	case heading.Money:
+	case headers.Money:
 		unit, err := coupon.ParseCurrency(currency)
 		if err != nil {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
@@ -202,13 +202,13 @@ func valueOf(c *core.Call, r *heading.Column, cell, currency, dates string) (any
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+wrong)
 		}
 		return amount, nil
-	case heading.Day:
+	case headers.Day:
 		day, wrong := wire.BirthdateIn(cell, dates)
 		if wrong != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+wrong)
 		}
 		return day, nil
-	case heading.List:
+	case headers.List:
 		var list []string
 		if json.Unmarshal([]byte(cell), &list) == nil { // as an export has it
 			return list, nil
@@ -217,7 +217,7 @@ func valueOf(c *core.Call, r *heading.Column, cell, currency, dates string) (any
 			list = append(list, strings.TrimSpace(part))
 		}
 		return list, nil
-	case heading.Object:
+	case headers.Object:
 		for _, text := range [...]string{cell, strings.ReplaceAll(cell, "'", `"`)} {
 			if json.Valid([]byte(text)) {
 				return json.RawMessage(text), nil

@@ -10,9 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/heading"
-	"github.com/scrip-engine/scrip/internal/questions"
-	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -95,15 +95,15 @@ func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, 
 	k, r := rowKindOf(req.Kind), jobs.NewReport()
 	f := &rowsFile{params: jobs.ImportParams{Format: req.Format}, report: r}
 	r.Format = req.Format
-	var list *questions.Objects
-	var talk *questions.Talk
+	var list *mapping.Objects
+	var talk *mapping.Talk
 	var last []string
 	how := new(wire.ImportReading)
 	begin := func(header []string) {
-		talk = questions.NewTalk(k.list, header, req.Answers, e.memory(c))
+		talk = mapping.NewTalk(k.list, header, req.Answers, e.memory(c))
 		talk.Map(req.Map)
 		talk.Bind(k.detect(header), nil, how)
-		list = questions.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: how}).Meant(header))
+		list = mapping.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: how}).Meant(header))
 	}
 	file, err := e.Jobs.Runner.Rows(ctx, name, req.Kind, req.Format, func(row *jobs.Row) {
 		if req.Format != FormatCSV {
@@ -117,7 +117,7 @@ func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, 
 			last = append(last[:0], cells...)
 		}
 	})
-	var bad *table.FileError
+	var bad *spreadsheet.FileError
 	switch {
 	case errors.As(err, &bad):
 		r.Refused = append(r.Refused, bad.Message)
@@ -132,7 +132,7 @@ func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, 
 		begin(file.Header)
 	}
 	f.header, r.Notes = file.Header, append(r.Notes, file.Notes...)
-	detection := questions.Detection{Settings: map[string]string{}}
+	detection := mapping.Detection{Settings: map[string]string{}}
 	if req.Format == FormatCSV {
 		list.Ask(talk, how)
 		if e.core.CatLog.Status().ActiveVersion >= catalog.Format4 {
@@ -159,7 +159,7 @@ func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, 
 // detect returns the field of each column, or "" for metadata.
 func (k *rowKind) detect(header []string) (fields []string) {
 	for _, column := range k.columns.Of(header) {
-		if column.As == heading.Nothing {
+		if column.As == headers.Nothing {
 			column.Member = "ignore"
 		}
 		fields = append(fields, column.Member)

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -150,7 +150,7 @@ func (e *Bulk) eachChunk(of *jobs.Maker, see func(g *core.ShardGroup, project ui
 }
 
 // undoCells are the columns of such a list.
-var undoCells = map[string]heading.Column{"id": {Member: "id"}, "code": {Member: "code"}}
+var undoCells = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}}
 
 // undoRow deletes one of the codes.
 func (e *Bulk) undoRow(c *core.Call, row []byte) (r readRow, err error) {

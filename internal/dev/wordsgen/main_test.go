@@ -9,7 +9,7 @@ import (
 
 // Without this a translator's words are in the table, and Scrip does not know them.
 func TestTheConstantsAreThoseOfTheTable(t *testing.T) {
-	text, err := os.ReadFile("../../vocabulary/words.txt")
+	text, err := os.ReadFile("../../importer/vocabulary/words.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -17,8 +17,8 @@ func TestTheConstantsAreThoseOfTheTable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := os.ReadFile("../../vocabulary/words_gen.go"); err != nil || !bytes.Equal(got, want) {
-		t.Errorf("run go generate ./internal/vocabulary (%v)", err)
+	if got, err := os.ReadFile("../../importer/vocabulary/words_gen.go"); err != nil || !bytes.Equal(got, want) {
+		t.Errorf("run go generate ./internal/importer/vocabulary (%v)", err)
 	}
 }
 

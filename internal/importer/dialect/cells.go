@@ -1,0 +1,198 @@
+package dialect
+
+import (
+	"encoding/json"
+	"math/big"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+)
+
+// none reports what programs write where there is nothing.
+func none(cell string) bool {
+	switch strings.ToLower(cell) {
+	case "", "null", `\n`, "nil", "none", "n/a", "(null)", "[null]", "<null>", "–", "—":
+		return true
+	}
+	return false
+}
+
+// neutral reports a value that restricts nothing.
+func neutral(cell string) bool {
+	switch strings.ToLower(cell) {
+	case "all", "all customers", "everyone", "[]", "{}", "a:0:{}", "-":
+		return true
+	}
+	flag, said := spelling.YesNo(cell)
+	v, bad := decimal(cell)
+	return none(cell) || said && !flag || bad == "" && v == "0" || emptyObject(cell)
+}
+
+// emptyObject reports an object of JSON, or as Python writes it, whose members all say nothing: {"minimum_amount": null}.
+func emptyObject(cell string) bool {
+	if !strings.HasPrefix(cell, "{") {
+		return false
+	}
+	var members map[string]any
+	for _, text := range [...]string{cell, strings.NewReplacer("'", `"`, "None", "null", "False", "false").Replace(cell)} {
+		if json.Unmarshal([]byte(text), &members) == nil {
+			break
+		}
+	}
+	for _, member := range members {
+		switch v := member.(type) {
+		case nil:
+		case bool:
+			if v {
+				return false
+			}
+		default:
+			return false
+		}
+	}
+	return members != nil
+}
+
+var (
+	plainNumber = regexp.MustCompile(`^-?[0-9]+(\.[0-9]+)?$`)
+	// thousands in the English way, and a fraction with a comma.
+	english  = regexp.MustCompile(`^-?[0-9]{1,3}(,[0-9]{3})+\.[0-9]+$`)
+	european = regexp.MustCompile(`^-?([0-9]+|[0-9]{1,3}(\.[0-9]{3})+),([0-9]{1,2}|[0-9]{4,})$`)
+	// thousands are those of a count, which has no fraction.
+	thousands = regexp.MustCompile(`^[1-9][0-9]{0,2}([,.][0-9]{3})+$`)
+)
+
+// whole reads how often something was done or can be.
+func whole(cell string) (number, bad string) {
+	if thousands.MatchString(cell) {
+		cell = strings.NewReplacer(",", "", ".", "").Replace(cell)
+	}
+	if number, bad = decimal(cell); bad != "" || strings.ContainsAny(number, "-.") {
+		return "", "write a whole number like 1250"
+	}
+	return number, ""
+}
+
+// decimal reads a number with a currency or a sign for per cent beside it. What it returns has
+// a point, no zeros at the end of its fraction, and no thousands marks.
+func decimal(cell string) (number, bad string) {
+	number = strings.Map(func(c rune) rune {
+		if unicode.IsSpace(c) || unicode.Is(unicode.Sc, c) || c == '%' {
+			return -1
+		}
+		return c
+	}, strings.Replace(cell, "−", "-", 1))
+	number = strings.TrimFunc(number, unicode.IsUpper) // EUR
+	if inside, ok := strings.CutPrefix(number, "("); ok && strings.HasSuffix(inside, ")") {
+		number = "-" + inside[:len(inside)-1]
+	} else if before, ok := strings.CutSuffix(number, "-"); ok {
+		number = "-" + before
+	}
+	switch {
+	case english.MatchString(number):
+		number = strings.ReplaceAll(number, ",", "")
+	case european.MatchString(number):
+		number = strings.Replace(strings.ReplaceAll(number, ".", ""), ",", ".", 1)
+	case !plainNumber.MatchString(number):
+		return "", "write a number like 1250.00"
+	}
+	if strings.Contains(number, ".") {
+		number = strings.TrimRight(strings.TrimRight(number, "0"), ".")
+	}
+	minus := strings.HasPrefix(number, "-")
+	number = strings.TrimLeft(strings.TrimPrefix(number, "-"), "0")
+	if number == "" || number[0] == '.' {
+		number = "0" + number
+	}
+	if minus && number != "0" {
+		number = "-" + number
+	}
+	return number, ""
+}
+
+func isNegative(cell string) bool {
+	number, _ := decimal(cell)
+	return strings.HasPrefix(number, "-")
+}
+
+// when reads an instant. Without a zone it stays so, and a day stays a day unless the code ends
+// or begins with its morning. What is not understood is left to the reader of all files.
+func when(cell string, morning bool) string {
+	if strings.HasPrefix(cell, "0000-00-00") || cell == "0" {
+		return ""
+	}
+	for _, form := range []string{"2006-01-02 15:04:05 -0700", "2006-01-02 15:04:05 -07:00", "2006-01-02 15:04:05 UTC", "2006-01-02T15:04:05-0700",
+		"2006-01-02 15:04:05-07", "2006-01-02 15:04:05-07:00"} {
+		if at, err := time.Parse(form, cell); err == nil {
+			return at.Format(time.RFC3339)
+		}
+	}
+	for _, form := range []string{"2006-01-02 15:04:05", "2006-01-02 15:04"} {
+		if at, err := time.Parse(form, cell); err == nil {
+			return at.Format("2006-01-02T15:04:05")
+		}
+	}
+	if at, timed, ok := spelling.SheetTime(cell); timed {
+		return at.Format("2006-01-02T15:04:05")
+	} else if ok {
+		cell = at.Format(time.DateOnly)
+	}
+	if _, err := time.Parse(time.DateOnly, cell); err == nil && morning {
+		return cell + "T00:00:00"
+	}
+	if morning && !strings.Contains(cell, ":") && strings.Trim(cell, "0123456789") != "" { // 30.06.2031, since somebody saved the file again
+		return cell + " 00:00:00"
+	}
+	if at := since1970(cell); at != "" && len(cell) >= len("1772355600") {
+		return at
+	}
+	return cell
+}
+
+// since1970 reads seconds, or milliseconds where they are so many; "" for what is no number.
+func since1970(cell string) string {
+	const milliseconds = 1e11 // as seconds they are after the year 5000
+	n, err := strconv.ParseInt(cell, 10, 64)
+	switch {
+	case err != nil || n <= 0:
+		return ""
+	case n >= milliseconds:
+		return time.UnixMilli(n).UTC().Format(time.RFC3339Nano)
+	}
+	return time.Unix(n, 0).UTC().Format(time.RFC3339)
+}
+
+// minus subtracts amounts, with as many digits behind the point as the longer one has.
+func minus(a, b string) (rest, bad string) {
+	for _, one := range []*string{&a, &b} {
+		if !plainNumber.MatchString(*one) {
+			*one, _ = decimal(*one)
+		}
+	}
+	x, okX := new(big.Rat).SetString(a)
+	y, okY := new(big.Rat).SetString(b)
+	if !okX || !okY || !plainNumber.MatchString(a) || !plainNumber.MatchString(b) {
+		return "", "write numbers like 1250"
+	}
+	if x.Cmp(y) < 0 {
+		return "", "the amount spent exceeds the initial balance"
+	}
+	_, centsA, _ := strings.Cut(a, ".")
+	_, centsB, _ := strings.Cut(b, ".")
+	return x.Sub(x, y).FloatString(max(len(centsA), len(centsB))), ""
+}
+
+func yesNo(cell string) (flag, bad string) {
+	said, ok := spelling.YesNo(cell)
+	switch word := strings.ToLower(cell); {
+	case said, word == "active", word == "enabled":
+		return works, ""
+	case ok, word == "inactive", word == "disabled":
+		return worksNot, ""
+	}
+	return "", "write yes or no"
+}

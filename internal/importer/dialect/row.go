@@ -1,0 +1,339 @@
+package dialect
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+)
+
+// target is a column of ours.
+type target uint8
+
+const (
+	nothing target = iota
+	code
+	kind
+	active
+	status // what it says is left to the reader of all files
+	uses
+	used
+	usedBy
+	perCustomer
+	giftAmount
+	giftBalance
+	loyaltyBalance
+	currency
+	discountType
+	value
+	effect
+	unitType
+	start
+	end
+	holder
+	holderEmail
+	info
+	minimumAmount
+	maximumAmount
+	withProducts
+	withoutProducts
+	applicableTo
+	onlyEmails
+	firstOrder
+	targetsEnd
+)
+
+// targetNames are the names in docs/reference/import-formats.md.
+var targetNames = [targetsEnd]string{
+	code: "Code", kind: "Voucher Type", active: "Active", status: "Status", uses: "Redemption Quantity", used: "Redeemed Quantity", usedBy: "Redeemed By",
+	perCustomer: "Redemption Per Customer", giftAmount: "Gift Amount", giftBalance: "Gift Balance", loyaltyBalance: "Loyalty Balance",
+	currency: "Currency", discountType: "Discount Type", value: "Value", effect: "Discount Unit Effect", start: "Start Date",
+	end: "Expiration Date", holder: "Holder Source Id", holderEmail: "Holder Email", info: "Additional Info",
+	minimumAmount: "Minimum Order Amount", maximumAmount: "Maximum Order Amount", withProducts: "With Products",
+	withoutProducts: "Without Products", applicableTo: "Applicable To", onlyEmails: "Only Emails", firstOrder: "First Order",
+	unitType: "Discount Unit Type",
+}
+
+// Values of the columns of ours.
+const (
+	discount    = "DISCOUNT_VOUCHER"
+	giftCard    = "GIFT_VOUCHER"
+	loyaltyCard = "LOYALTY_CARD"
+	amountOff   = "AMOUNT"
+	percentOff  = "PERCENT"
+	ofEveryUnit = "APPLY_TO_ITEMS_BY_QUANTITY"
+	ofItems     = "APPLY_TO_ITEMS"
+	unlimited   = "unlimited"
+	worksNot    = "false"
+	works       = "true"
+)
+
+// row is the row that is being translated.
+type row struct {
+	o     *Origin
+	cells []string
+	out   [targetsEnd]string
+	// losses are the columns whose content cannot be carried over.
+	losses []loss
+}
+
+type loss struct {
+	column int
+	reason string
+}
+
+// theirs returns the cell of a column of theirs by the name that stands first in the table, with the signs
+// of programs; "" also where the file has no such column.
+func (r *row) theirs(name string) string {
+	i, ok := r.o.at[fold(name)]
+	if !ok || i >= len(r.cells) {
+		return ""
+	}
+	return strings.TrimSpace(spelling.ASCII(r.cells[i]))
+}
+
+// has reports that the file has the column.
+func (r *row) has(name string) bool { _, ok := r.o.at[fold(name)]; return ok }
+
+// differs reports that a column says something else than it did in the first row.
+func (r *row) differs(name string) bool {
+	cell := r.theirs(name)
+	if r.o.seen == "" {
+		r.o.seen = cell
+	}
+	return cell != r.o.seen
+}
+
+// lose notes that what a column says cannot be carried over.
+func (r *row) lose(name, reason string) {
+	if i, ok := r.o.at[fold(name)]; ok {
+		r.loseAt(i, reason)
+	}
+}
+
+func (r *row) loseAt(i int, reason string) {
+	if !slices.ContainsFunc(r.losses, func(one loss) bool { return one.column == i }) {
+		r.losses = append(r.losses, loss{i, reason})
+	}
+}
+
+// mendedBy are the columns of ours in which a correction says what a column of theirs does not.
+var mendedBy = map[string]string{
+	"discountclass": ofProducts + " free_item", "productskus": ofProducts, "appliesto": ofProducts, "actionsserialized": ofProducts,
+	"targetrules": ofProducts, "reductionproduct": ofProducts, "productrestriction": ofProducts, "productids": ofProducts, "productcategories": ofProducts,
+	"excludeproductids": butProducts, "excludedproductids": butProducts, "excludeproductskus": butProducts, "excludeproductcategories": butProducts,
+	"excludedproductcategories": butProducts, "excludesaleitems": butProducts, "reductionexcludespecial": butProducts,
+	"customerselection": ofCustomers, "grouprestriction": ofCustomers, "individualuse": "exclusive",
+	"minimumpurchaserequirements": "minimum_order_amount minimum_items one_free_of one_free_in_every",
+}
+
+const (
+	ofProducts  = "applicable_to collections"
+	butProducts = "except except_collections without_products"
+	ofCustomers = "holder holder_email holder_phone holder_source_id only_emails segments"
+)
+
+// Corrected says who knows whether the row with a code has a correction in one of some columns of ours. It loses nothing that these say.
+func (o *Origin) Corrected(has func(code, columns string) bool) { o.corrected = has }
+
+func (r *row) mend() {
+	r.losses = slices.DeleteFunc(r.losses, func(one loss) bool {
+		return r.o.corrected != nil && r.o.corrected(r.code(), mendedBy[fold(r.o.header[one.column])])
+	})
+}
+
+// Losing lists all that the row which was read last loses, whether that is accepted or not. Of a row that is refused it is what was found until then.
+func (o *Origin) Losing() (all []Loss) {
+	for _, one := range o.row.losses {
+		all = append(all, o.row.named(one))
+	}
+	return all
+}
+
+func (r *row) named(one loss) Loss {
+	return Loss{Column: strings.TrimSpace(r.o.header[one.column]), Reason: withoutMarks(one.reason), Code: r.code()}
+}
+
+func (r *row) inWords(one loss) string {
+	return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[one.column]), r.code(), withoutMarks(one.reason))
+}
+
+// skipped is why the row is left out; "" if it loses nothing of the columns that say so.
+func (r *row) skipped() string {
+	for _, one := range r.losses {
+		if r.o.skipped[one.column] {
+			return r.inWords(one)
+		}
+	}
+	return ""
+}
+
+// count adds what a row loses that is not refused.
+func (r *row) count() {
+	for _, one := range r.losses {
+		if r.o.dropped[one.column] {
+			continue
+		}
+		l := &r.o.lost[one.column]
+		if l.Rows == 0 {
+			*l = r.named(one)
+		}
+		l.Rows++
+	}
+}
+
+func (r *row) code() string {
+	if i := r.o.Key(); i >= 0 && i < len(r.cells) {
+		return strings.TrimSpace(r.o.sys.plain(r.cells[i]))
+	}
+	return ""
+}
+
+// readAll reads all cells, and what they say together. It returns why the row is refused.
+func (r *row) readAll() (refused string) {
+	for i, c := range r.o.columns {
+		if c == nil || i >= len(r.cells) {
+			continue
+		}
+		if refused = r.read(c, i, strings.TrimSpace(r.cells[i])); refused != "" && !r.o.dropped[i] {
+			return refused
+		}
+	}
+	if r.o.sys.finish == nil {
+		return ""
+	}
+	return r.o.sys.finish(r)
+}
+
+// read puts a cell where its column says. It returns why the row is refused.
+func (r *row) read(c *column, i int, cell string) (refused string) {
+	if c.how == limit && c.to == uses && r.out[c.to] == "" {
+		r.out[c.to] = unlimited // which a cell may change
+	}
+	if none(cell) {
+		return ""
+	}
+	out, bad, written := "", "", cell
+	cell = spelling.ASCII(cell)
+	switch c.how {
+	case left, loses, same, kept, somebody, either:
+		return ""
+	case lost:
+		if !neutral(cell) {
+			r.loseAt(i, c.says)
+		}
+		return ""
+	case text:
+		out = r.o.sys.plain(written)
+	case id:
+		out = spelling.Whole(r.o.sys.plain(written))
+	case word:
+		out = cell
+	case money:
+		if out, bad = r.amount(cell); bad == "" && isNegative(cell) {
+			bad = "a card balance cannot be negative"
+		}
+	case count:
+		out, bad = whole(cell)
+	case limit:
+		if before, after, both := strings.Cut(cell, "/"); both && c.to == uses { // 17 / 100, as screens show it
+			if r.out[used], bad = whole(strings.TrimSpace(before)); bad == "" && strings.TrimSpace(after) == "∞" {
+				return ""
+			}
+			cell = strings.TrimSpace(after)
+		}
+		if out, bad = whole(cell); out == "0" {
+			return ""
+		}
+	case atLeast:
+		if out, bad = decimal(cell); out == "0" {
+			return ""
+		} else if bad == "" {
+			out, bad = r.amount(cell)
+		}
+	case moment, morning:
+		if out = when(cell, c.how == morning); len(out) == len("2006-01-02T15:04:05") && strings.HasSuffix(fold(r.o.header[i]), "utc") {
+			out += "Z"
+		}
+	case state:
+		out, bad = yesNo(cell)
+	case onlyYes:
+		if out, bad = yesNo(cell); out == worksNot {
+			return ""
+		}
+	}
+	if bad != "" {
+		return fmt.Sprintf("%s is %q: %s", strings.TrimSpace(r.o.header[i]), short(written), bad)
+	}
+	if before := r.out[c.to]; before != "" && before != unlimited && out != "" && before != out {
+		return fmt.Sprintf("%s is %q, but another column has %q", strings.TrimSpace(r.o.header[i]), short(cell), before)
+	}
+	if out != "" {
+		r.out[c.to] = out
+	}
+	return ""
+}
+
+// amount reads money. Its currency stays beside it, for the reader to compare with the card's. Where
+// the unit is for the reader to find out, the amount stays as it is written.
+func (r *row) amount(cell string) (amount, bad string) {
+	amount, bad = decimal(cell)
+	switch {
+	case bad != "":
+		return "", bad
+	case r.o.sys.unit == Unsaid:
+		return strings.TrimPrefix(cell, "-"), ""
+	case r.o.sys.unit == Minor && strings.ContainsAny(cell, ".,"):
+		return "", "this format uses minor units: write 1250 for 12.50"
+	}
+	unit := strings.Map(func(c rune) rune {
+		if unicode.Is(unicode.Sc, c) || unicode.IsUpper(c) {
+			return c
+		}
+		return -1
+	}, cell)
+	return strings.TrimPrefix(amount, "-") + unit, ""
+}
+
+// takes makes the row a discount of an amount or of per cent.
+func (r *row) takes(kindOfDiscount, off string) (refused string) {
+	number, bad := decimal(off)
+	if kindOfDiscount == amountOff && bad == "" && number != "0" {
+		number, bad = r.amount(off)
+	}
+	off = strings.TrimPrefix(number, "-")
+	switch {
+	case bad != "":
+		return bad
+	case off == "" || off == "0":
+		return "gives no discount"
+	}
+	r.out[kind], r.out[discountType], r.out[value] = discount, kindOfDiscount, off
+	return ""
+}
+
+// shipsFree makes the row a code for free shipping: one unit of the product that every project knows as shipping.
+func (r *row) shipsFree() (refused string) {
+	r.out[kind], r.out[discountType], r.out[value], r.out[unitType], r.out[effect] = discount, "UNIT", "1", "prod_5h1pp1ng", "ADD_MISSING_ITEMS"
+	return ""
+}
+
+// buysAndGets is for "buy X, get Y", of which no file has the products. A correction can say what the code gives.
+func (r *row) buysAndGets() (refused string) {
+	if r.o.corrected == nil || !r.o.corrected(r.code(), "free_item one_free_of one_free_in_every discount") {
+		return "is a buy X get Y discount, but the file does not list its items: correct the row to a free item, or to one free of several"
+	}
+	r.out[kind] = discount
+	return ""
+}
+
+// short is a cell in a message.
+func short(cell string) string {
+	const most = 40
+	if len(cell) > most {
+		return strings.ToValidUTF8(cell[:most], "") + "…"
+	}
+	return cell
+}

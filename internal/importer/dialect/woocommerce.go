@@ -1,0 +1,179 @@
+package dialect
+
+import (
+	"encoding/json"
+	"regexp"
+	"strings"
+)
+
+// woocommerceCoupons are the fields of a coupon, which all plugins write as columns.
+var woocommerceCoupons = system{
+	name:   "woocommerce",
+	family: "woocommerce",
+	title:  "WooCommerce coupons",
+	about: "Use a WebToffee or Smart Coupons export, or REST API fields as columns. Your orders must identify products and customers " +
+		"by their WooCommerce IDs. As in WooCommerce, codes expire at the start of the day.",
+	columns: []column{
+		{name: "post_title|code|coupon_code", to: code, how: text, says: "the code"},
+		{name: "discount_type|coupon_type", to: discountType, says: "`percent`, `fixed_cart`, `fixed_product`; `smart_coupon` is store credit and becomes a gift card"},
+		{name: "coupon_amount", mark: 2, to: value, says: "the discount, or the remaining store credit"},
+		{name: "amount", to: value, says: "the same in the fields of the REST API"},
+		{name: "post_excerpt", mark: 1, to: info, how: text, says: "`additional_info`"},
+		{name: "description", to: info, how: text, says: "`additional_info`"},
+		{name: "post_status", mark: 1, to: status, says: "only `publish` and `future` are enabled; trashed coupons are rejected"},
+		{name: "status", to: status, says: "only `publish` and `future` are enabled; trashed coupons are rejected"},
+		{name: "post_date", to: start, says: "the start time of `future` coupons"},
+		{name: "usage_limit", to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
+		{name: "usage_limit_per_user", to: perCustomer, how: limit, says: "the usage limit per customer"},
+		{name: "usage_count", to: used, how: count, says: "the usage count"},
+		{name: "_used_by", to: usedBy, says: "past users, by `source_id` (their WooCommerce ID) or email"},
+		{name: "date_expires", mark: 1, to: end, how: morning, says: "the expiration date; codes expire at the start of that day, as in WooCommerce"},
+		{name: "expiry_date", to: end, says: "the same, if there is no `date_expires`"},
+		{name: "customer_email", to: holderEmail, says: "the owner; only this customer can use the code. Several addresses become a condition"},
+		{name: "email_restrictions", mark: 1, to: holderEmail, says: "the owner; only this customer can use the code. Several addresses become a condition"},
+		{name: "minimum_amount", to: minimumAmount, how: atLeast, says: "the minimum order amount"},
+		{name: "maximum_amount", to: maximumAmount, how: atLeast, says: "the maximum order amount"},
+		{name: "product_ids", to: applicableTo, how: loses, says: "the products it applies to; with `fixed_cart` the order must contain one of them"},
+		{name: "exclude_product_ids|excluded_product_ids", to: withoutProducts, how: loses, says: "the products it excludes: with `fixed_cart` the order must not contain them; **lost** with other types"},
+		{name: "product_SKUs", how: loses, says: "the products it applies to, if the file has no IDs"},
+		{name: "exclude_product_SKUs", how: loses, says: "the products it excludes, if the file has no IDs"},
+		{name: "product_categories|exclude_product_categories|excluded_product_categories", how: lost, says: "included or excluded categories"},
+		{name: "limit_usage_to_x_items", mark: 1, how: lost, says: "the number of items it applies to"},
+		{name: "exclude_sale_items", how: lost, says: "the exclusion of sale items"},
+		{name: "individual_use", mark: 1, how: lost, says: "individual use only, which Scrip controls with stacking rules"},
+		{name: "free_shipping", how: lost, says: "free shipping in addition to a discount. A code with only free shipping keeps it but loses its shipping zones"},
+		{name: "sc_restrict_to_new_user", to: firstOrder, how: onlyYes, says: "for a customer's first order"},
+		{name: "sc_disable_email_restriction", says: "`yes`: anyone can use the store credit"},
+		{name: "date_created|date_created_gmt|date_modified|date_modified_gmt|date_expires_gmt|meta_data|_links|ID|post_author|post_parent|menu_order|sc_coupon_validity|validity_suffix|auto_generate_coupon|coupon_title_prefix|" +
+			"coupon_title_suffix|is_pick_price_of_product|sc_is_visible_storewide", how: left, says: "not needed"},
+	},
+	sets:   []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
+	needs:  []string{"discount_type", "coupon_amount|amount"},
+	finish: finishWooCommerce,
+	notes: []string{"codes expire at the start of their expiration day, as in WooCommerce",
+		"products and customers are identified by their WooCommerce IDs: use the same IDs in your orders"},
+}
+
+func finishWooCommerce(r *row) (refused string) {
+	switch state := first(r.theirs("post_status"), r.theirs("status")); strings.ToLower(state) {
+	case "", "publish":
+	case "future":
+		r.out[start] = when(r.theirs("post_date"), true)
+	case "trash":
+		return "is in the shop's trash"
+	default: // draft, pending, private
+		r.out[status] = state
+	}
+	if cell := r.theirs("expiry_date"); r.out[end] == "" && !none(cell) {
+		r.out[end] = when(cell, true)
+	}
+	if users := usersOf(r.theirs("_used_by")); users != "" {
+		r.out[usedBy] = users
+	}
+	credit := couponType(r) == "smart_coupon"
+	if emails := first(r.theirs("customer_email"), r.theirs("email_restrictions")); !neutral(emails) && !(credit && yes(r.theirs("sc_disable_email_restriction"))) {
+		found := email.FindAllString(emails, -1)
+		if len(found) == 1 && !strings.Contains(emails, "*") {
+			r.out[holderEmail] = found[0]
+		} else {
+			r.out[onlyEmails] = strings.Join(found, "|")
+		}
+	}
+	off := first(r.theirs("coupon_amount"), r.theirs("amount"))
+	number, _ := decimal(off)
+	ships := !credit && yes(r.theirs("free_shipping")) && (off == "" || number == "0")
+	if r.couponProducts(ships || couponType(r) == "fixed_cart"); ships {
+		return r.shipsFree()
+	}
+	switch how := couponType(r); how {
+	case "percent", "percent_product":
+		return r.takes(percentOff, off)
+	case "fixed_cart":
+		return r.takes(amountOff, off)
+	case "fixed_product":
+		r.out[effect] = ofEveryUnit
+		return r.takes(amountOff, off)
+	case "smart_coupon":
+		r.out[kind] = giftCard
+		r.out[giftBalance], refused = r.amount(first(off, "0"))
+		return refused
+	default:
+		return "has the unsupported discount type " + short(how)
+	}
+}
+
+// couponType is the kind of a coupon. The list in the admin calls it by other words.
+func couponType(r *row) string {
+	said := r.theirs("discount_type")
+	switch fold(said) {
+	case "percentagediscount":
+		return "percent"
+	case "fixedcartdiscount":
+		return "fixed_cart"
+	case "fixedproductdiscount":
+		return "fixed_product"
+	case "storecreditgiftcertificate":
+		return "smart_coupon"
+	}
+	return said
+}
+
+// couponProducts carries over for which products a coupon is. A discount of the cart as a whole asks
+// for them in the cart, the others take something off them alone.
+func (r *row) couponProducts(cart bool) {
+	for _, by := range []struct {
+		ids, skus string
+		whole     target // of a discount of the cart
+		items     target // of one of items
+	}{{"product_ids", "product_SKUs", withProducts, applicableTo}, {"exclude_product_ids", "exclude_product_SKUs", withoutProducts, nothing}} {
+		to, column := by.items, by.ids
+		if cart {
+			to = by.whole
+		}
+		if r.theirs(by.ids) == "" && !neutral(r.theirs(by.skus)) {
+			to, column = nothing, by.skus
+		}
+		switch list := r.theirs(column); {
+		case neutral(list):
+		case to == nothing || couponType(r) == "smart_coupon":
+			r.lose(column, "the products it applies to or excludes")
+		default:
+			r.out[to] = strings.Join(strings.FieldsFunc(list, func(c rune) bool { return strings.ContainsRune("|,; []'\"", c) }), "|")
+			if to == applicableTo {
+				r.out[effect] = ofItems // which another kind of discount changes
+			}
+		}
+	}
+}
+
+func yes(cell string) bool { flag, _ := yesNo(cell); return flag == works }
+
+// email finds addresses, also in lists that PHP has written.
+var email = regexp.MustCompile(`[^\s,;|"'<>:(){}]+@[^\s,;|"'<>:(){}]+`)
+
+// usersOf turns a list of customers, each as often as he used the code, into the column of ours.
+// Customers are numbers or addresses.
+func usersOf(list string) string {
+	type user struct {
+		SourceID string `json:"source_id,omitempty"`
+		Email    string `json:"email,omitempty"`
+		Quantity int64  `json:"quantity"`
+	}
+	var users []*user
+	known := map[string]*user{}
+	for one := range strings.FieldsFuncSeq(list, func(c rune) bool { return strings.ContainsRune("|,; []'\"", c) }) {
+		if known[one] == nil {
+			known[one] = &user{SourceID: one}
+			if strings.Contains(one, "@") {
+				known[one] = &user{Email: one}
+			}
+			users = append(users, known[one])
+		}
+		known[one].Quantity++
+	}
+	if users == nil {
+		return ""
+	}
+	text, _ := json.Marshal(users) // strings and numbers always go
+	return string(text)
+}

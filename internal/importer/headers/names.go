@@ -1,0 +1,60 @@
+package headers
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+)
+
+// The parts of a name are put together where it is not there as a whole.
+const (
+	firstName = "name.first"
+	lastName  = "name.last"
+)
+
+// otherNames are what shop systems and spreadsheets call the columns of a table.
+func (t *Table) otherNames() []vocabulary.Column {
+	if !t.prices {
+		return t.others
+	}
+	return append(slices.Clip(t.others), vocabulary.Column{Name: "price", Names: vocabulary.NamesOf(vocabulary.Products, "price")},
+		vocabulary.Column{Name: "currency", Names: vocabulary.NamesOf(vocabulary.Codes, "currency")})
+}
+
+// orderNames are the names that orders alone have, and behind them those that count where a list has none of these.
+func orderNames() []vocabulary.Column {
+	of := vocabulary.NamesOf
+	return slices.Concat(vocabulary.Orders, []vocabulary.Column{
+		{Name: "source_id", Names: vocabulary.ReceiptNames},
+		{Name: "created_at", Names: vocabulary.DayNames},
+		{Name: "total_amount", Names: vocabulary.AmountNames},
+		{Name: "status", Names: of(vocabulary.Codes, "status")},
+		{Name: "status", Names: vocabulary.PaymentNames},
+		{Name: "cancelled_at", Names: of(vocabulary.Codes, "blocked")},
+		{Name: "currency", Names: " currency" + of(vocabulary.Codes, "currency")},
+		{Name: "voucher_code", Names: " code" + of(vocabulary.Codes, "code")},
+		{Name: "customer.source_id", Names: of(vocabulary.Customers, "source_id")},
+		{Name: "customer.email", Names: " email" + of(vocabulary.Customers, "email")},
+		{Name: "customer.email", Names: vocabulary.BuyerNames},
+		{Name: "customer.phone", Names: " phone customerphone" + of(vocabulary.Customers, "phone")},
+		{Name: "items.source_id", Names: of(vocabulary.Products, "source_id")},
+		{Name: "items.name", Names: of(vocabulary.Products, "name")},
+		{Name: "items.price", Names: " price" + of(vocabulary.Products, "price")},
+	})
+}
+
+// namesSecret reports a column of passwords and their like. Nobody needs them here, and whoever may read customers would read them.
+func namesSecret(header string) bool {
+	name := spelling.Fold(header)
+	for part := range strings.FieldsSeq(vocabulary.PasswordParts) {
+		if strings.Contains(name, part) {
+			return true
+		}
+	}
+	said := strings.FieldsFunc(strings.ToLower(header), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsMark(c) })
+	return vocabulary.IsName(vocabulary.LoginNames, strings.TrimPrefix(name, "metadata")) ||
+		slices.ContainsFunc(said, func(word string) bool { return vocabulary.Has(vocabulary.LoginWords, word) })
+}

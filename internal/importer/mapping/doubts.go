@@ -1,0 +1,167 @@
+package mapping
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// doubtKinds are the questions that a reading brings up. Their ids follow from the header.
+var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives, wire.QuestionZero, wire.QuestionLimited, wire.QuestionMinus}
+
+// doubtLetters are the same whichever cell is asked about (Q2).
+var doubtLetters = map[string]string{
+	wire.AmountsMajor: "a", wire.AmountsMinor: "b", wire.DatesDMY: "a", wire.DatesMDY: "b", wire.DatesYMD: "c",
+	wire.MeansFull: "a", wire.MeansSpent: "b", wire.MeansSkip: "c", wire.MeansAmount: "d",
+	wire.MeansOnce: "a", wire.MeansUnlimited: "b", wire.MeansOnceEach: "c", wire.MeansFirst: "a", wire.MeansLast: "b",
+	wire.MeansCard: "a", wire.MeansDiscount: "b", wire.MeansPercent: "c", wire.MeansUsedUp: "a", wire.MeansOwed: "a",
+}
+
+// Doubts puts what a reading has left open about all money, all days or some rows. It reports that answers have changed how, by which
+// the list is to be read again. These answers hold for the same header alone: 50 of one till may be the 5000 of another.
+func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool) {
+	for _, d := range doubts {
+		if d.Kind == wire.QuestionKind {
+			again = t.putKind(&d, how) || again
+			continue
+		}
+		if d.Rows > 0 && again {
+			break // the rows may be others by that answer
+		}
+		mapped := t.Setting(d.Kind)
+		if mapped != "" && d.Kind != wire.QuestionTwice { // only duplicates depend on the rows
+			continue
+		}
+		if slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == d.Kind }) || d.Rows > 0 && mapped == "" && t.waitsFor(d.Kind) {
+			continue
+		}
+		q := &question{id: t.doubts[d.Kind], kind: d.Kind, doubt: &d}
+		for _, way := range d.Ways {
+			one := q.add(way.Means)
+			one.ID, one.Value = doubtLetters[way.Means], way.Value
+		}
+		t.put = append(t.put, q)
+		key := t.key(fmt.Sprintf("%s %s %t", d.Kind, t.header, wire.FormOf(d.Cell).Fraction), "")
+		if t.hear(q) {
+			t.learn(key, q.kind, wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means})
+		} else if at := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == cmp.Or(mapped, t.memory[key].Means) }); at >= 0 {
+			q.chosen, q.remembered = q.choices[at:at+1], mapped == ""
+		}
+		if q.chosen == nil {
+			continue
+		}
+		applySetting(how, d.Kind, q.means())
+		if d.Kind == wire.QuestionTwice {
+			how.Outdated = d.Lines[q.means()]
+		}
+		again = true
+	}
+	return again
+}
+
+// waitsFor reports that a question about some rows is not put yet, since an open one about a column may settle it.
+func (t *Talk) waitsFor(kind string) bool {
+	return t.said[t.doubts[kind]] == "" && slices.ContainsFunc(t.put, func(q *question) bool {
+		switch {
+		case q.chosen != nil || q.doubt != nil:
+			return q.chosen == nil && q.kind == wire.QuestionKind
+		case q.kind == wire.QuestionCommon:
+			return (kind == wire.QuestionLimit || kind == wire.QuestionGives) && slices.ContainsFunc(q.choices[1:], func(one *choice) bool { return !one.hidden && one.of.most(isNumber) })
+		case kind == wire.QuestionZero, kind == wire.QuestionMinus:
+			return false
+		case kind == wire.QuestionLimited:
+			return q.kind == wire.QuestionType || q.offers("gift_balance")
+		case kind == wire.QuestionGives:
+			return q.kind == wire.QuestionType || q.offers("gift_balance") || q.offers("redemption_quantity")
+		case kind == wire.QuestionLimit:
+			return q.kind == wire.QuestionType || q.offers("redemption_quantity") || q.offers("single_use") || q.offers("gift_balance")
+		}
+		return q.kind == wire.QuestionType || q.offers("redeemed_amount")
+	})
+}
+
+// gapText is the question about some rows.
+func gapText(d *wire.Doubt) string {
+	switch {
+	case d.Kind == wire.QuestionKind:
+		return fmt.Sprintf("%s: %s in %s. What are these codes?", d.Column, d.Cell, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionBalance:
+		return fmt.Sprintf("%s: empty in %s. What is the balance of these cards?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionGives:
+		return fmt.Sprintf("%s: no type or unit in %s. What kind of value is it?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionLimited:
+		return fmt.Sprintf("%s: an amount with a usage limit in %s. What kind of value is it?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionMinus:
+		return fmt.Sprintf("%s: negative in %s. What is the balance of these cards?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionZero:
+		return fmt.Sprintf("%s: 0 in %s. How often can these codes be used?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionTwice:
+		return fmt.Sprintf("Codes with conflicting rows: %d. Which row should be imported?", d.Rows)
+	case d.Column != "":
+		return fmt.Sprintf("%s: no limit is given for %s. How often can these codes be used?", d.Column, counted(d.Rows, "discount"))
+	}
+	return fmt.Sprintf("The file gives no limit for %s. How often can these codes be used?", counted(d.Rows, "discount"))
+}
+
+// gapMeans say what follows from its answers.
+var gapMeans = map[string]string{
+	wire.MeansFull:      "the initial balance minus the amount spent",
+	wire.MeansSpent:     "nothing",
+	wire.MeansOwed:      "this amount: the minus sign or parentheses mark a liability",
+	wire.MeansSkip:      "skip these codes",
+	wire.MeansAmount:    "they are amount-off discounts, unless the row marks them as cards",
+	wire.MeansOnce:      "once: each code is single-use",
+	wire.MeansUnlimited: "unlimited, by anyone, until they expire. Codes marked as used remain used",
+	wire.MeansOnceEach:  "once per customer. Uses before the import are not counted",
+	wire.MeansUsedUp:    "no uses remain for discounts. Cards keep their balance",
+	wire.MeansCard:      "a gift card balance: any unused amount stays on the card",
+	wire.MeansDiscount:  "an amount off the order: any unused amount is lost",
+	wire.MeansPercent:   "a percentage off the order, unless the cell has a currency",
+	wire.MeansFirst:     "the first",
+	wire.MeansLast:      "the last, for files that add a row per visit",
+}
+
+// Remark returns what the remarks of a row say; "" for nothing.
+func (t *Talk) Remark(cells []string) string {
+	const bytesMax = 200
+	var said []string
+	for _, c := range t.remarks {
+		if c.keyOf(cells) != "" && !t.isRead(c) {
+			said = append(said, strings.TrimSpace(wire.FromSheet(cells[c.at])))
+		}
+	}
+	return strings.Clone(cut(strings.Join(said, "; "), bytesMax))
+}
+
+// isRead reports a column that an answer has made one of the docs.
+func (t *Talk) isRead(c *column) bool {
+	return slices.ContainsFunc(t.meanings, func(m wire.ColumnMeaning) bool { return m.Column == c.header && fields[m.Means] != "" })
+}
+
+// Remembered reports that the answer to the question of a kind is that of an earlier list.
+func (t *Talk) Remembered(kind string) bool {
+	return t.entry(target{setting: kind}).saved || slices.ContainsFunc(t.put, func(q *question) bool { return q.doubt != nil && q.kind == kind && q.remembered })
+}
+
+// hasRemarks reports a column of text that may say something of single codes. Greetings and people do not.
+func (l *Codes) hasRemarks(c *column) bool {
+	if c.field != "" || c.says(vocabulary.Secret) || l.sense.NamesPeople(c.at) || slices.Contains(vocabulary.Words(c.header), "gift") {
+		return false
+	}
+	wordsMin := 3
+	switch {
+	case c.isRemarks():
+		return true
+	case c.says(vocabulary.Remarks), c.says(vocabulary.Details), c.says(vocabulary.Limit):
+		wordsMin = 2
+	case c.isHarmless():
+		return false
+	}
+	return len(c.values) > 1 && c.any(func(v *value) bool {
+		return len(strings.Fields(v.key)) >= wordsMin && !isName(v) && !isNumber(v) && !isDay(v)
+	})
+}

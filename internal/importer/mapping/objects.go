@@ -1,0 +1,119 @@
+package mapping
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Objects is the survey of a list of customers, products or SKUs.
+type Objects struct {
+	Survey
+	missing []string // of the members that are asked for
+	needs   []string // without which no row can be read
+}
+
+// OfObjects begins the survey of a list with this header.
+func OfObjects(table *headers.Table, needs, header []string) *Objects {
+	l := &Objects{Survey: Survey{code: -1}, needs: needs}
+	columns := table.Of(header)
+	has := func(member string) bool {
+		return slices.ContainsFunc(columns, func(c headers.Column) bool {
+			return strings.HasPrefix(c.Member, member) || member == "source_id" && c.Member == "id"
+		})
+	}
+	l.missing = slices.DeleteFunc(slices.Clone(table.Asked), has)
+	for at, c := range columns {
+		name := strings.ToLower(strings.TrimSpace(header[at]))
+		switch {
+		case c.As == headers.Day:
+			l.watch(at, header[at], c.Member)
+		case c == headers.Column{} && len(l.missing) > 0 && name != "" && !strings.HasPrefix(name, "metadata."):
+			l.watch(at, header[at], "")
+		}
+	}
+	return l
+}
+
+// Ask puts the questions about the list, once all rows are added, and says in how what follows.
+func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
+	t.survey = &l.Survey
+	rest := slices.DeleteFunc(t.unmapped(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field != "" })
+	taken := map[*column]bool{}
+	for _, member := range l.missing {
+		// A question has the same columns whatever is answered to others (Q2), so two may choose the same.
+		among := slices.DeleteFunc(slices.Clone(rest), func(c *column) bool { return !l.mayBe(c, member) })
+		if len(among) == 0 {
+			continue
+		}
+		t.putColumn(whichColumn(member, among, !slices.Contains(l.needs, member)), taken)
+	}
+	t.Read(how)
+	for _, c := range l.columns {
+		if c.field == "" {
+			continue
+		}
+		var cells []string
+		for _, v := range c.values {
+			cells = append(cells, v.text)
+		}
+		order, doubt := wire.OrderOfDays(c.header, cells)
+		if how.Dates == "" {
+			how.Dates = order
+		}
+		if how.Dates == "" && doubt != nil {
+			t.Doubts([]wire.Doubt{*doubt}, how)
+		}
+	}
+}
+
+// SkipTotal maps a total in the last row to skip, by the rule that applies to files of codes.
+func (t *Talk) SkipTotal(last []string, how *wire.ImportReading) {
+	s := *t.profile
+	s.code = slices.Index(t.fields, "source_id")
+	// Without a name column, a product called "sum" would look the same.
+	if !slices.Contains(t.fields, "name") || !s.isSum(last) {
+		return
+	}
+	if e := (entry{target: valueTarget(t.names[s.code], last[s.code]), means: wire.MeansSkip}); t.entry(e.target).means == "" {
+		t.set(e)
+		t.skipped++
+		how.Map = append(how.Map, e.String())
+	}
+}
+
+// putColumn puts one of several questions that choose among the same columns. A column is taken once.
+func (t *Talk) putColumn(q *question, taken map[*column]bool) {
+	if one := t.putChoice(q); one != nil && one.of != nil {
+		if taken[one.of] {
+			t.wrong = append(t.wrong, q.id+one.ID)
+		}
+		taken[one.of] = true
+	}
+}
+
+func (l *Objects) mayBe(c *column, member string) bool {
+	switch member {
+	case "email":
+		return c.most(isEmail)
+	case "phone":
+		return c.most(isPhone)
+	case "price":
+		return c.most(isNumber) && !c.most(isDay) && !c.isYesAndNo() && (c.any(isFraction) || !c.isHarmless() && c.longest() <= shortCodeMax+1)
+	case "name":
+		return c.differs() && !c.isHarmless() && c.most(func(v *value) bool { return isWords(v) && (l.rows >= formRowsMin || strings.Contains(v.key, " ")) })
+	case "product_id":
+		return !c.partly() && c.most(isName)
+	}
+	return c.tellsApart() && (slices.Contains(l.needs, member) || !c.isHarmless() && c.most(func(v *value) bool { return strings.ContainsAny(v.key, spelling.Digits) }))
+}
+
+// isWords reports a few words, as a name has.
+func isWords(v *value) bool {
+	const wordsMax = 5
+	return strings.ContainsFunc(v.key, unicode.IsLetter) && !strings.ContainsAny(v.key, "@/"+spelling.Digits) && len(strings.Fields(v.key)) <= wordsMax
+}

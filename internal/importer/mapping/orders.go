@@ -1,0 +1,48 @@
+package mapping
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Orders is the survey of a list of past orders.
+type Orders struct{ Survey }
+
+// OfOrders begins the survey of a list with this header. fields has what each column is by its name; "" for none.
+func OfOrders(header, fields []string) *Orders {
+	l := &Orders{Survey{code: -1}}
+	for at, field := range fields {
+		l.watch(at, header[at], field)
+	}
+	return l
+}
+
+// Ask puts the questions about the list, once all rows are added: which column has what an order needs, where none is called so.
+func (l *Orders) Ask(t *Talk) {
+	t.survey = &l.Survey
+	for _, c := range t.unmapped(l.columns) {
+		if c.field == "customer.email" && c.filled.rows > 0 && !c.any(isEmail) { // Customer, with names or numbers
+			t.mean(wire.ColumnMeaning{Column: c.header, Means: wire.MeansNote})
+			c.field = ""
+		}
+	}
+	taken := map[*column]bool{}
+	ask := func(field string, needed bool, may func(*column) bool, others ...string) {
+		if slices.ContainsFunc(l.columns, func(c *column) bool { return c.field == field || slices.Contains(others, c.field) }) {
+			return
+		}
+		among := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.field != "" || c.filled.rows == 0 || !may(c) })
+		if len(among) > 0 {
+			t.putColumn(whichColumn(field, among, !needed), taken)
+		}
+	}
+	ask("source_id", true, func(c *column) bool { return c.most(isName) })
+	ask("created_at", true, func(c *column) bool { return c.most(isDay) })
+	if slices.ContainsFunc(l.columns, func(c *column) bool { return c.field == "" && c.filled.rows > 0 && c.most(isEmail) }) {
+		ask("customer.email", true, func(c *column) bool { return c.most(isEmail) }, "customer.source_id", "customer.phone")
+	} else {
+		ask("customer.source_id", true, func(c *column) bool { return c.most(isName) || c.most(isWords) }, "customer.email", "customer.phone")
+	}
+	ask("total_amount", false, func(c *column) bool { return c.most(isNumber) && c.any(isFraction) }, "amount", "items.price", "items.amount")
+}

@@ -1,0 +1,323 @@
+package mapping
+
+import (
+	"fmt"
+	"hash/crc32"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Talk is the questions about one list, and their answers. It is for one goroutine.
+type Talk struct {
+	list   string
+	header string                       // the checksum of all names
+	said   map[string]string            // letters by the id of their question
+	wrong  []string                     // answers that cannot be given
+	memory map[string]wire.ImportAnswer // by Key
+
+	names      []string // the trimmed header
+	entries    []entry  // the mapping
+	edited     bool     // the request has mapping entries
+	invalid    []string // errors in those entries
+	fields     []string // by column: the mapped or detected field
+	overridden []string // columns whose field comes from the mapping
+	locked     []string // columns that belong to a known export format
+	profile    *Survey  // all columns, before rewriting
+	rewrite    func(cells []string) []string
+	skipped    int64 // rows
+
+	survey   *Survey
+	ids      map[string]bool
+	doubts   map[string]string // the ids of the questions of doubtKinds, which other answers may settle
+	put      []*question
+	spared   []*question // about columns that the rule takes for notes
+	secrets  []string    // columns that are called so
+	remarks  []*column
+	meanings []wire.ColumnMeaning
+	learned  map[string]wire.ImportAnswer
+	currency string // of all gift cards; "" where they have several, or none
+	mixed    bool
+}
+
+var oneAnswer = regexp.MustCompile(`^([0-9]{4})([a-z]+)$`)
+
+// NewTalk begins one about a list of a kind, such as codes. answers are those of the request, memory those that the project keeps,
+// by the keys that Learned gave them.
+func NewTalk(list string, header []string, answers string, memory map[string]wire.ImportAnswer) *Talk {
+	t := &Talk{list: list, said: map[string]string{}, memory: memory, ids: map[string]bool{}, learned: map[string]wire.ImportAnswer{}, survey: new(Survey)}
+	t.names = trimmed(header)
+	var names []string
+	for _, name := range header {
+		names = append(names, nameOf(name))
+	}
+	slices.Sort(names)
+	t.header = fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(names, "\x00"))))
+	t.doubts = map[string]string{}
+	for _, kind := range doubtKinds {
+		t.doubts[kind] = t.newID(crc32.ChecksumIEEE([]byte(kind + t.header)))
+	}
+	for _, part := range strings.FieldsFunc(strings.ToLower(answers), func(c rune) bool { return c == '-' }) {
+		if found := oneAnswer.FindStringSubmatch(part); found != nil && t.said[found[1]] == "" {
+			t.said[found[1]] = found[2]
+		} else {
+			t.wrong = append(t.wrong, cut(part, stateLettersMax))
+		}
+	}
+	return t
+}
+
+// key is what an answer is remembered by. about is "" for all that is said of one column.
+func (t *Talk) key(about, column string) string {
+	const nameBytesMax = 120 // a key of the catalog has room for it
+	return t.list + "/" + about + "/" + cut(nameOf(column), nameBytesMax)
+}
+
+// remembers returns what was answered about a column; nil for nothing.
+func (t *Talk) remembers(c *column) *wire.ImportAnswer {
+	if before, ok := t.memory[t.key("", c.header)]; ok {
+		return &before
+	}
+	return nil
+}
+
+func (t *Talk) newID(checksum uint32) (id string) {
+	const ids = 10_000
+	for n := checksum % ids; id == "" || t.ids[id]; n++ {
+		id = fmt.Sprintf("%04d", n%ids)
+	}
+	t.ids[id] = true
+	return id
+}
+
+// hear gives a question its id, and takes what the request answers to it.
+func (t *Talk) hear(q *question) (answered bool) {
+	if q.id == "" {
+		q.id = t.newID(q.checksum())
+	}
+	letters := t.said[q.id]
+	delete(t.said, q.id)
+	for _, one := range q.choices {
+		if strings.Contains(letters, one.ID) {
+			q.chosen = append(q.chosen, one)
+		}
+	}
+	if len(q.chosen) != len(letters) || len(q.chosen) > 1 && slices.ContainsFunc(q.chosen, func(one *choice) bool { return !one.Several }) {
+		t.wrong, q.chosen = append(t.wrong, q.id+letters), nil
+	}
+	return q.chosen != nil
+}
+
+func (t *Talk) mean(m wire.ColumnMeaning) { t.meanings = append(t.meanings, m) }
+
+func (t *Talk) learn(key, kind string, m wire.ColumnMeaning) {
+	t.learned[key] = wire.ImportAnswer{List: t.list, Kind: kind, ColumnMeaning: m}
+}
+
+// putChoice puts a question that chooses among columns. It returns the answer; nil while there is none.
+func (t *Talk) putChoice(q *question) *choice {
+	t.put = append(t.put, q)
+	keyOf := func(one *choice) string {
+		if one.of == nil { // none of them: which holds for these columns alone
+			return t.key(q.field, q.id)
+		}
+		return t.key(q.field, one.Column)
+	}
+	if t.hear(q) {
+		t.learn(keyOf(q.chosen[0]), q.kind, wire.ColumnMeaning{Column: q.chosen[0].Column, Means: q.chosen[0].Means})
+	} else {
+		newest := wire.Time(-1)
+		for _, one := range q.choices {
+			if before, ok := t.memory[keyOf(one)]; ok && before.Means == one.Means && before.UpdatedAt > newest {
+				q.chosen, q.remembered, newest = []*choice{one}, true, before.UpdatedAt
+			}
+		}
+	}
+	if q.chosen == nil {
+		return nil
+	}
+	if one := q.chosen[0]; one.of != nil {
+		t.mean(wire.ColumnMeaning{Column: one.Column, Means: one.Means})
+	}
+	return q.chosen[0]
+}
+
+// putColumns puts the questions about single columns, as their weights say.
+func (t *Talk) putColumns(all []*question) {
+	limitOwn(all, ownMax-len(t.put))
+	var rest []*question
+	settled := map[*question]bool{}
+	for _, q := range all {
+		if q.weight == common {
+			rest = append(rest, q)
+		}
+		asks, has := t.settle(q)
+		if settled[q] = has || asks; asks || q.weight >= own || q.chosen != nil && (q.weight > note || !q.remembered || q.chosen[0].Means != wire.MeansNote) {
+			t.put = append(t.put, q)
+		} else if q.weight == note && !has {
+			t.spared = append(t.spared, q)
+		}
+	}
+	for some := range slices.Chunk(rest, choicesMax-1) {
+		t.putCommon(some, settled)
+	}
+}
+
+// Insist asks about the columns for which a reading has refused the list, where the rule has taken them for notes (Q1). A name
+// beside a discount is one, in a list that seems to have cards alone.
+func (t *Talk) Insist(headers []string) {
+	for _, q := range t.spared {
+		if slices.Contains(headers, q.of.header) {
+			t.put = append(t.put, q)
+		}
+	}
+}
+
+// settle finds the answer about a column: that of the request, or else the one that is remembered (Q3). again says that this
+// one does not fit the list any more.
+func (t *Talk) settle(q *question) (again, has bool) {
+	if t.hear(q) {
+		t.answer(q)
+		return false, true
+	}
+	before := t.remembers(q.of)
+	if before == nil {
+		return false, false
+	}
+	m := before.ColumnMeaning
+	m.Column = q.of.header
+	if before.Kind == wire.QuestionState || m.Means == wire.MeansValues {
+		q.fresh = slices.DeleteFunc(slices.Clone(q.values), func(v *value) bool { return slices.Contains(m.Works, v.key) || slices.Contains(m.Off, v.key) })
+	}
+	if m.Means == wire.MeansNote && before.Kind != q.kind && q.weight > note {
+		return true, false // its form has changed
+	}
+	for _, one := range q.choices {
+		if one.Means == m.Means && (m.Means != wire.MeansValues || one.works != nil && slices.Contains(m.Works, one.works.key)) {
+			q.chosen = append(q.chosen, one)
+		}
+	}
+	if q.chosen == nil && m.Means == wire.MeansValues { // one value alone stands there this time
+		if slices.ContainsFunc(q.values, func(v *value) bool { return slices.Contains(m.Works, v.key) }) {
+			q.chosen = q.choices[:1]
+		} else if none := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == m.Means && one.works == nil }); none >= 0 {
+			q.chosen = q.choices[none : none+1]
+		}
+	}
+	byRows := slices.Contains([]string{wire.MeansNote, wire.MeansNothing, wire.MeansValues, wire.MeansFilled, wire.MeansEmpty, wire.MeansSkip}, m.Means)
+	if !byRows && q.chosen == nil { // another column is that field, or the cells are something else
+		return true, false
+	}
+	t.mean(m)
+	if m.Means == wire.MeansValues && q.values == nil {
+		q.fresh = q.of.values
+	}
+	if again = len(q.fresh) > 0 && (byRows && q.weight > note || m.Means == wire.MeansValues); again {
+		q.chosen = nil
+	} else if q.chosen == nil {
+		q.weight = min(q.weight, common) // nothing is open, and no letter says what holds
+	}
+	q.remembered = !again
+	return again, true
+}
+
+// answer says what the chosen answers mean, and has it remembered together with the values of earlier lists.
+func (t *Talk) answer(q *question) {
+	m := wire.ColumnMeaning{Column: q.of.header, Means: q.chosen[0].Means}
+	for _, v := range q.values {
+		if m.Means != wire.MeansValues || slices.ContainsFunc(q.chosen, func(one *choice) bool { return one.works == v }) {
+			m.Works = append(m.Works, v.key)
+		} else {
+			m.Off = append(m.Off, v.key)
+		}
+	}
+	before := t.remembers(q.of)
+	if m.Means == wire.MeansNote && q.values != nil && (q.of.field == "status" || before != nil && before.Means == wire.MeansValues && len(q.values) == 1) {
+		m.Means = wire.MeansValues // these work, and others keep what they mean
+	}
+	if before != nil && before.Means == m.Means {
+		known := slices.Concat(m.Works, m.Off)
+		earlier := func(values []string) []string {
+			values = slices.DeleteFunc(slices.Clone(values), func(v string) bool { return slices.Contains(known, v) })
+			return values[:min(len(values), statesMax)]
+		}
+		m.Works, m.Off = append(m.Works, earlier(before.Works)...), append(m.Off, earlier(before.Off)...)
+	}
+	t.mean(m)
+	t.learn(t.key("", m.Column), q.kind, m)
+}
+
+// putCommon asks whether one of some columns matters. Those that are named get their own question, the others are notes.
+func (t *Talk) putCommon(some []*question, settled map[*question]bool) {
+	q := &question{kind: wire.QuestionCommon}
+	q.add(wire.MeansNote)
+	for _, of := range some {
+		one := q.add(wire.MeansAsk)
+		one.of, one.Column, one.Several, one.hidden = of.of, of.of.header, true, settled[of]
+	}
+	answered := t.hear(q)
+	if answered || slices.ContainsFunc(some, func(of *question) bool { return !settled[of] }) {
+		t.put = append(t.put, q)
+	}
+	for i, of := range some {
+		q.crowded = q.crowded || of.crowded && !settled[of]
+		switch {
+		case !answered || settled[of]:
+		case slices.Contains(q.chosen, q.choices[i+1]):
+			t.put = append(t.put, of)
+		default:
+			of.chosen = of.choices[:1] // a note
+			t.answer(of)
+			t.put = append(t.put, of)
+		}
+	}
+}
+
+// Read says in a reading what the answers mean. It returns the secrets that are left out without an answer (Q4).
+func (t *Talk) Read(how *wire.ImportReading) (leftOut []string) {
+	how.Answers, how.Drop = "", slices.Clone(how.Drop)
+	for _, m := range t.meanings {
+		if m.Means == wire.MeansNothing {
+			how.Drop = append(how.Drop, m.Column)
+		} else {
+			how.Meanings = append(how.Meanings, m)
+		}
+	}
+	for _, name := range t.secrets {
+		if !slices.ContainsFunc(t.meanings, func(m wire.ColumnMeaning) bool { return m.Column == name }) {
+			how.Drop, leftOut = append(how.Drop, name), append(leftOut, name)
+		}
+	}
+	return leftOut
+}
+
+// Wrong returns the answers of the request that belong to no question (Q2), after the last one was put.
+func (t *Talk) Wrong() []string {
+	wrong := slices.Clone(t.wrong)
+	for id, letters := range t.said {
+		if !slices.ContainsFunc(doubtKinds[:], func(kind string) bool { return id == t.doubts[kind] }) { // which the rows may have settled
+			wrong = append(wrong, id+letters)
+		}
+	}
+	slices.Sort(wrong)
+	return wrong
+}
+
+// Learned returns what the project is to remember of the request's answers, by keys for NewTalk.
+func (t *Talk) Learned() map[string]wire.ImportAnswer { return t.learned }
+
+// BeginMoney is called before each reading of the rows, and AddMoney with each that becomes a gift card.
+func (t *Talk) BeginMoney() {
+	t.survey.forgetMoney()
+	t.currency, t.mixed = "", false
+}
+
+// AddMoney adds what is left on a card to the answers that concern it.
+func (t *Talk) AddMoney(cells []string, left int64, currency string) {
+	if len(t.put) > 0 {
+		t.mixed, t.currency = t.mixed || t.currency != "" && t.currency != currency, currency
+		t.survey.credit(cells, left)
+	}
+}

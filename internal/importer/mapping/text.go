@@ -1,0 +1,306 @@
+package mapping
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// samplesMax is how many cells show what a column is.
+const samplesMax = 3
+
+// samples are all values of a column that has a few words, since any of them may be the one that matters, and else the first.
+func (c *column) samples() []*value {
+	if c.few() && !c.differs() && !c.most(isNumber) && !c.most(isDay) {
+		return c.values
+	}
+	return c.values[:min(len(c.values), samplesMax)]
+}
+
+// remarksMeans say what becomes of the codes with a remark.
+var remarksMeans = map[string]string{
+	wire.MeansNote:  "treat them as notes, except in rows that I correct",
+	wire.MeansEmpty: "import these codes as disabled, so that I can review them",
+	wire.MeansSkip:  "skip these codes",
+}
+
+// fields say what a column is that an answer makes one of the docs.
+var fields = map[string]string{
+	"code": "the code", "source_id": "the unique ID of each row", "name": "the name", "email": "the email address", "phone": "the phone number", "price": "the price", "product_id": "the product of a SKU",
+	"created_at": "the order date", "total_amount": "the amount paid", "customer.source_id": "the customer ID in your shop", "customer.email": "the customer's email address",
+	"expiration_date": "the expiration date (last valid day)", "start_date": "the start date (first valid day)",
+	"gift_balance": "the remaining card balance", "gift_amount": "the initial card balance", "redeemed_amount": "the amount spent from the card",
+	"loyalty_balance": "the points balance", wire.MeansPercent: "a percentage off", wire.MeansAmount: "an amount off", "value": "the discount value, as a percentage or an amount",
+	"validity_day_of_week": "the valid days of the week", "validity_hours": "the valid hours",
+	"redemption_quantity": "the total usage limit", "redemption_per_customer": "the per-customer usage limit",
+	"redeemed_quantity": "the usage count", "uses_left": "the remaining uses",
+	"single_use": "yes means single-use", "once_per_customer": "yes means once per customer", "first_order": "yes means first order only",
+	"minimum_order_amount": "the minimum order amount", "maximum_order_amount": "the maximum order amount", "discount_amount_limit": "the maximum discount",
+	"applicable_to": "the eligible products, by the IDs used in orders",
+	"collections":   "the eligible product category or collection",
+	wire.MeansOnce:  "once", wire.MeansUnlimited: "unlimited, as is usual in exports",
+	"voucher_type": "the code type: gift card, percentage off or amount off",
+	"spent":        "past usage: the amount spent for cards, the usage count for discounts",
+	"combinable":   "no means it cannot be combined with other discounts", "exclusive": "yes means it cannot be combined with other discounts",
+	wire.MeansAddressed: "all; a discount with an email address is restricted to that address. Cards are unrestricted",
+	"status":            "the status, such as active, used or expired",
+	wire.MeansPIN:       "yes: require it to use the card",
+	"holder_email":      holder, "holder_phone": holder, "holder_source_id": holder,
+}
+
+const holder = "all; if a row has a customer, only this customer can use the code. Orders must use the same identifier"
+
+// Questions returns those that are open, and those that have an answer.
+func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
+	priced := !t.mixed && !slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == wire.QuestionAmounts && q.chosen == nil })
+	for _, q := range t.put {
+		out := wire.ImportQuestion{ID: q.id, Kind: q.kind, Text: q.text(), Values: q.shown(), Remembered: q.remembered, Stops: q.kind != wire.QuestionCommon || q.crowded}
+		switch {
+		case q.of != nil:
+			out.Column, out.Digits = q.of.header, q.digits()
+		case q.doubt != nil:
+			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
+			// One use, and a discount, give nothing away.
+			out.Stops = q.doubt.Costly || !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero, wire.QuestionMinus}, q.kind)
+		}
+		for _, one := range q.choices {
+			switch {
+			case !one.hidden && !one.more, slices.Contains(q.chosen, one):
+				out.Answers = append(out.Answers, t.worded(q, one, priced))
+			case one.more:
+				out.More = append(out.More, t.worded(q, one, priced))
+			}
+		}
+		if q.chosen == nil {
+			open = append(open, out)
+			continue
+		}
+		out.Answer = q.id
+		for _, one := range q.chosen {
+			out.Answer += one.ID
+		}
+		answered = append(answered, out)
+	}
+	return open, answered
+}
+
+// digits is all that is told of the cells of a secret; 0 unless they are numbers of one length.
+func (q *question) digits() int64 {
+	if q.kind != wire.QuestionSecret || len(q.of.values) == 0 {
+		return 0
+	}
+	n := len(q.of.values[0].key)
+	if !q.of.all(func(v *value) bool { return isDigits(v) && len(v.key) == n }) {
+		return 0
+	}
+	return int64(n)
+}
+
+// shown are the values of a question, or samples of its column. Those of people and secrets are not shown (Q4).
+func (q *question) shown() (all []wire.ImportValue) {
+	values := q.values
+	switch {
+	case q.doubt != nil && q.doubt.Rows > 0:
+		return q.doubt.Values
+	case q.doubt != nil:
+		return []wire.ImportValue{{Value: q.doubt.Cell, Rows: 1, Line: q.doubt.Line}}
+	case q.of == nil || q.kind == wire.QuestionSecret:
+		return nil
+	case q.kind == wire.QuestionRemarks:
+		for _, v := range q.of.values {
+			all = append(all, wire.ImportValue{Value: v.text, Rows: v.rows, Line: v.line, Code: v.code})
+		}
+		return all
+	case values == nil:
+		values = slices.Clone(q.of.samples())
+		if q.of.partly() {
+			values = append(values, &q.of.empty)
+		}
+	}
+	for _, v := range values {
+		all = append(all, wire.ImportValue{Value: v.text, Rows: v.rows, Line: v.line, New: slices.Contains(q.fresh, v)})
+	}
+	return all
+}
+
+// text has no samples: a job keeps it, and a sample may be a code or somebody's name.
+func (q *question) text() string {
+	c, redeemed := q.of, "Which of these can be redeemed?"
+	if q.kind != wire.QuestionState || q.offers("spent") || q.offers("collections") || q.offers("voucher_type") {
+		redeemed = "Is this the status of the codes, or something else?"
+	}
+	if q.doubt != nil && q.doubt.Rows > 0 {
+		return gapText(q.doubt)
+	}
+	switch q.kind {
+	case wire.QuestionColumn:
+		if q.field == "code" {
+			return "Which column contains the code that customers enter?"
+		}
+		return "Which column is " + fields[q.field] + "?"
+	case wire.QuestionWorth:
+		return "Which column contains the value of a code? If several do, choose one; the others come next"
+	case wire.QuestionCommon:
+		return "Does any of these columns contain a code's value, products, customers, usage limit or status?"
+	case wire.QuestionAmounts:
+		return fmt.Sprintf("%s: how much is %s?", q.doubt.Column, q.doubt.Cell)
+	case wire.QuestionDates:
+		return fmt.Sprintf("%s: which date is %s?", q.doubt.Column, q.doubt.Cell)
+	case wire.QuestionSecret:
+		return c.header + ": is this the card's PIN?"
+	case wire.QuestionState:
+		var counts []string
+		for _, v := range q.values {
+			counts = append(counts, fmt.Sprintf("%s %d", v.shown(), v.rows))
+			if slices.Contains(q.fresh, v) {
+				counts[len(counts)-1] += " (new)"
+			}
+		}
+		return fmt.Sprintf("%s: %s. %s", c.header, strings.Join(counts, ", "), redeemed)
+	case wire.QuestionRemarks:
+		return fmt.Sprintf("%s: filled in %s. Scrip does not interpret remarks. How should codes with a remark be imported?", c.header, c.rowsInWords())
+	case wire.QuestionType:
+		return c.header + ": some values indicate gift cards. What is this column?"
+	case wire.QuestionLimit:
+		return fmt.Sprintf("%s: empty in %s. How often can these codes be used?", c.header, counted(c.empty.rows, "row"))
+	case wire.QuestionDay:
+		return fmt.Sprintf("%s: a date in %s. What is it?", c.header, c.rowsInWords())
+	case wire.QuestionNumber:
+		return fmt.Sprintf("%s: a number in %s. What is it?", c.header, c.rowsInWords())
+	}
+	return fmt.Sprintf("%s: filled in %s. %s", c.header, c.rowsInWords(), redeemed)
+}
+
+func (v *value) shown() string {
+	if v.key == "" {
+		return "empty"
+	}
+	return v.text
+}
+
+func (c *column) rowsInWords() string {
+	text := counted(c.filled.rows, "row")
+	if c.partly() {
+		text += fmt.Sprintf(", empty in %d", c.empty.rows)
+	}
+	return text
+}
+
+func counted(n int64, thing string) string {
+	if n == 1 {
+		return "1 " + thing
+	}
+	return fmt.Sprintf("%d %ss", n, thing)
+}
+
+// worded is an answer with what would follow from it.
+func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
+	out := one.ImportChoice
+	if q.of == nil && one.of != nil && !one.of.looksLikePINs() {
+		for _, v := range one.of.samples() {
+			out.Samples = append(out.Samples, v.text)
+		}
+	}
+	out.Text = q.answerText(one)
+	v := one.works
+	if v == nil || v.rows == 0 {
+		return out
+	}
+	out.Rows = v.rows
+	out.Text += ": " + counted(v.rows, "code")
+	if priced && v.cards == v.rows {
+		out.Money = wire.Money(v.money, t.currency)
+		out.Text += ", " + out.Money
+	}
+	if len(q.values) <= 2 && q.of.field != "status" {
+		out.Text += fmt.Sprintf(". The other %d will be disabled", t.survey.rows-v.rows)
+	}
+	return out
+}
+
+func (q *question) answerText(one *choice) string {
+	switch {
+	case one.more && fields[one.Means] == holder:
+		return "only this customer can use it. Orders must use the same identifier"
+	case one.more:
+		return fields[one.Means]
+	case one.Means == "redeemed_quantity" && one.Samples != nil:
+		return "the usage count and the usage limit"
+	case q.kind == wire.QuestionKind:
+		return kindMeans[one.Means]
+	case q.doubt != nil && q.doubt.Rows > 0:
+		return gapMeans[one.Means]
+	case q.doubt != nil:
+		return one.Value
+	case q.kind == wire.QuestionRemarks:
+		return remarksMeans[one.Means]
+	case one.Means == wire.MeansNote:
+		return q.noteText()
+	case one.Means == wire.MeansNothing && q.kind == wire.QuestionSecret:
+		return "skip it: the card works without a PIN"
+	case one.Means == wire.MeansNothing:
+		return "none of them"
+	case q.kind == wire.QuestionWorth:
+		return one.Column + " is " + fields[one.Means]
+	case q.of == nil:
+		return one.Column
+	case one.Means == wire.MeansValues && one.works != nil:
+		return one.works.shown()
+	case one.Means == wire.MeansValues && q.of.field == "status":
+		return "none of these: import their codes as disabled"
+	case one.Means == wire.MeansValues, one.Means == wire.MeansEmpty && one.works.rows == 0:
+		return "none: disable the codes, because Scrip cannot enforce this restriction"
+	case one.Means == wire.MeansFilled:
+		return "only codes with a value here are active"
+	case one.Means == wire.MeansEmpty:
+		return "only codes without a value here are active"
+	}
+	return fields[one.Means]
+}
+
+func (q *question) noteText() string {
+	switch {
+	case q.kind == wire.QuestionCommon:
+		return "no, keep them as notes"
+	case q.of.field == "status":
+		return "all of these"
+	case q.offers("expiration_date"):
+		return "only a note, not an expiration date"
+	case q.kind == wire.QuestionDay, q.kind == wire.QuestionNumber, q.kind == wire.QuestionSecret, q.kind == wire.QuestionType:
+		return "only a note"
+	case q.offers("applicable_to"):
+		return "all, for any product; " + q.of.header + " is only a note"
+	}
+	return "all; " + q.of.header + " is only a note"
+}
+
+// ForJob is what a job keeps of open questions: without the samples of cells, but for states.
+func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
+	kept := slices.Clone(open)
+	for i := range kept {
+		q := &kept[i]
+		if q.Kind != wire.QuestionState {
+			q.Values = slices.Clone(q.Values)
+			if q.Kind == wire.QuestionRemarks {
+				q.Values = q.Values[:min(len(q.Values), samplesMax)]
+			}
+			for v := range q.Values {
+				if q.Values[v].Code = ""; q.Values[v].Value != "" {
+					q.Values[v].Value = "…"
+				}
+			}
+		}
+		q.Answers, q.More = slices.Clone(q.Answers), nil
+		for a := range q.Answers {
+			q.Answers[a].Samples = nil
+		}
+	}
+	return kept
+}
+
+// Chosen returns the first answer that was given to a question.
+func Chosen(q *wire.ImportQuestion) wire.ImportChoice {
+	return q.Answers[slices.IndexFunc(q.Answers, func(one wire.ImportChoice) bool { return strings.Contains(q.Answer, one.ID) })]
+}

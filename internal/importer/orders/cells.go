@@ -1,0 +1,119 @@
+package orders
+
+import (
+	"math/big"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// decimal is a number as programs write it. Magento has four places, also where the currency has two. Three may be thousands.
+var decimal = regexp.MustCompile(`^[0-9]{1,15}(\.([0-9]{1,2}|[0-9]{4,9}))?$`)
+
+// money reads an amount; an empty cell is 0. Discounts and refunds are negative in some files.
+func (r *row) money(o *Order, what field, cell string) int64 {
+	text := cell
+	if what == discount || what == refunded || what == refundList {
+		text = strings.TrimPrefix(text, "-")
+	}
+	if text == "" {
+		return 0
+	}
+	if r.format.minor {
+		return r.count(o, what, text)
+	}
+	amount, wrong := major(text, o.Currency)
+	if wrong == "" && coupon.CheckAmount(amount) != nil {
+		wrong = "is outside the allowed range for amounts"
+	}
+	if wrong != "" {
+		r.wrong(o, what, cell, ", which "+wrong)
+		return 0
+	}
+	return amount
+}
+
+// major reads 12.50 as 1250, rounded half up to the smallest unit.
+func major(text, currency string) (amount int64, wrong string) {
+	exact, ok := new(big.Rat), decimal.MatchString(text)
+	if ok {
+		_, ok = exact.SetString(text)
+	}
+	if !ok {
+		return wire.MajorAmount(text, currency)
+	}
+	unit, wrong := wire.MajorAmount("1", currency)
+	exact.Add(exact.Mul(exact, big.NewRat(unit, 1)), big.NewRat(1, 2))
+	if rounded := new(big.Int).Quo(exact.Num(), exact.Denom()); rounded.IsInt64() {
+		return rounded.Int64(), wrong
+	}
+	return -1, wrong
+}
+
+// count reads a whole number; an empty cell is 0.
+func (r *row) count(o *Order, what field, cell string) int64 {
+	if cell == "" {
+		return 0
+	}
+	n, err := strconv.ParseInt(cell, 10, 64)
+	if err != nil || coupon.CheckAmount(n) != nil {
+		r.wrong(o, what, cell, ", but must be a whole number in minor units: 1250 for 12.50")
+		return 0
+	}
+	return n
+}
+
+// unitsMax is more than a line has, and so few that no product with a price wraps.
+const unitsMax = 9_000
+
+// units reads how many were bought. What was sold by weight, or in huge numbers, is one thing, and not whole.
+func (r *row) units(o *Order, what field, cell string) (n int64, whole bool) {
+	if cell = strings.Replace(spelling.ASCII(cell), ",", ".", 1); !decimal.MatchString(cell) {
+		if _, err := strconv.ParseFloat(cell, 64); err != nil {
+			r.wrong(o, what, cell, ", which is not a quantity")
+		}
+		return 1, false
+	}
+	digits, fraction, _ := strings.Cut(cell, ".")
+	n, err := strconv.ParseInt(digits, 10, 64)
+	if err != nil || n > unitsMax || strings.Trim(fraction, "0") != "" {
+		return 1, false
+	}
+	return n, true
+}
+
+// witnesses tell the order of numbers that somebody has said.
+var witnesses = map[string]string{wire.DatesDMY: "31/12/2000", wire.DatesMDY: "12/31/2000"}
+
+// yearLast is a date whose first number is the day or the month.
+var yearLast = regexp.MustCompile(`^[0-9]{1,2}[./-][0-9]{1,2}[./-][0-9]{2}`)
+
+// isWitness reports such a date that can be read in one way only.
+func isWitness(cell string) bool {
+	if !yearLast.MatchString(cell) {
+		return false
+	}
+	times, unclear := wire.ParseDates([]string{cell, "01/02/2003"}, time.UTC)
+	return unclear == "" && times[0] != 0
+}
+
+// date reads when the order was placed.
+func (r *row) date(o *Order) wire.Time {
+	cell := r.get(placed)
+	if at, err := time.Parse("2006-01-02 15:04:05 -0700", cell); err == nil {
+		return wire.Time(at.UnixMilli())
+	}
+	times, unclear := wire.ParseDates([]string{cell}, r.options.Zone)
+	if unclear != "" {
+		times, _ = wire.ParseDates([]string{cell, r.witness}, r.options.Zone)
+	}
+	if times[0] == 0 {
+		r.wrong(o, placed, cell, ", but must be a date like 2026-03-01 09:00:00")
+	}
+	return times[0]
+}

@@ -1,0 +1,54 @@
+package orders
+
+import (
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
+)
+
+// AddCustomers writes the orders of Voucherify with one more column, customer_source_id. The orders name their customers by
+// Voucherify's ids alone; its export of customers has both.
+func AddCustomers(w io.Writer, orders, customers *spreadsheet.Table) error {
+	id, source, named := find(customers.Header(), "id"), find(customers.Header(), "source_id"), find(orders.Header(), "customer_id")
+	switch {
+	case len(id) == 0 || len(source) == 0:
+		return refuse("The customer file needs the columns id and source_id")
+	case len(named) == 0:
+		return refuse("The order file needs the column customer_id")
+	}
+	sources := map[string]string{}
+	err := eachWhole(customers, func(cells []string) error {
+		sources[strings.Clone(cells[id[0]])] = strings.Clone(cells[source[0]]) // the cells are lent
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("customer file: %w", err)
+	}
+	out := csv.NewWriter(w)
+	if err := out.Write(append([]string{added[sourceID][0]}, orders.Header()...)); err != nil {
+		return err
+	}
+	err = eachWhole(orders, func(cells []string) error { return out.Write(append([]string{sources[cells[named[0]]]}, cells...)) })
+	out.Flush()
+	return errors.Join(err, out.Error())
+}
+
+// eachWhole hands out each row with a cell for every column, and ends at one that cannot be read.
+func eachWhole(t *spreadsheet.Table, yield func(cells []string) error) error {
+	for {
+		cells, err := t.Read()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err == nil {
+			err = yield(append(cells[:len(cells):len(cells)], make([]string, max(len(t.Header())-len(cells), 0))...))
+		}
+		if err != nil {
+			return err
+		}
+	}
+}

@@ -1,0 +1,154 @@
+package orders
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// field is what a column says. The names are shown in a dry run.
+type field string
+
+const (
+	number    field = "source_id"
+	placed    field = "created_at"
+	status    field = "status"
+	cancelled field = "cancelled_at"
+	currency  field = "currency"
+	total     field = "total_amount" // what was left to pay
+	gross     field = "amount"       // before discounts and cards
+	discount  field = "discount_amount"
+	refunded  field = "refunded_amount"
+	sourceID  field = "customer.source_id"
+	email     field = "customer.email"
+	phone     field = "customer.phone"
+	code      field = "voucher_code"
+	credits   field = "gift.credits"
+	points    field = "reward.points"
+	object    field = "object"
+	itemID    field = "items.source_id"
+	itemName  field = "items.name"
+	quantity  field = "items.quantity"
+	price     field = "items.price"
+	lineTotal field = "items.amount"
+	// WooCommerce writes lists into cells: code:tea|amount:5.00;code:cup|amount:1.00.
+	couponList field = "vouchers"
+	refundList field = "refunds"
+	lineList   field = "items"
+)
+
+// format is the export of one system.
+type format struct {
+	title string
+	// proof are columns that no other format has together.
+	proof []string
+	// columns has the names of each field. Of several in one file the first counts that a row has filled.
+	columns map[field][]string
+	minor   bool // 1250 is 12.50
+	utc     bool // else times without a zone are the project's
+	list    bool // no known system has written it
+	// states are those that mean something else here than in other formats.
+	states map[string]state
+	// lacks is what the reader of a dry run should know.
+	lacks string
+}
+
+// added are columns that somebody may add to any file.
+var added = map[field][]string{number: {"order_source_id"}, sourceID: {"customer_source_id"}, code: {"voucher_code"}, discount: {"voucher_amount"}}
+
+var magentoStates = map[string]state{"closed": {status: wire.OrderPaid, refunded: true}}
+
+var formats = [...]format{
+	{title: "Shopify orders", proof: []string{"Name", "Financial Status", "Total"}, columns: map[field][]string{
+		number: {"Name"}, placed: {"Created at"}, status: {"Financial Status"}, cancelled: {"Cancelled at"}, currency: {"Currency"},
+		total: {"Total"}, discount: {"Discount Amount"}, refunded: {"Refunded Amount"}, email: {"Email"}, phone: {"Phone"}, code: {"Discount Code"},
+		itemID: {"Lineitem sku"}, itemName: {"Lineitem name"}, quantity: {"Lineitem quantity"}, price: {"Lineitem price"},
+	}, lacks: "the file does not show which gift card paid"},
+	{title: "WooCommerce orders", proof: []string{"order_date", "order_total"}, columns: map[field][]string{
+		number: {"order_number", "order_id"}, placed: {"order_date"}, status: {"status"}, currency: {"order_currency"},
+		total: {"order_total"}, discount: {"discount_total"}, email: {"billing_email", "customer_email"}, phone: {"billing_phone"},
+		couponList: {"coupon_items"}, refundList: {"refund_items"}, lineList: {"line_item_#"},
+	}},
+	{title: "Magento's order table", proof: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, columns: map[field][]string{
+		number: {"increment_id"}, placed: {"created_at"}, status: {"state", "status"}, currency: {"order_currency_code"},
+		total: {"grand_total"}, discount: {"discount_amount"}, refunded: {"total_refunded"}, email: {"customer_email"}, code: {"coupon_code"},
+		itemID: {"sku"}, itemName: {"name"}, quantity: {"qty_ordered"}, lineTotal: {"row_total"},
+	}},
+	{title: "Magento's order grid", proof: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, columns: map[field][]string{
+		number: {"ID"}, placed: {"Purchase Date"}, status: {"Status"}, total: {"Grand Total (Base)"}, refunded: {"Total Refunded"}, email: {"Customer Email"},
+	}},
+	{title: "Stripe payments", proof: []string{"id", "Amount", "Amount Refunded"}, utc: true, states: map[string]state{"canceled": {}}, columns: map[field][]string{
+		number: {"id"}, placed: {"Created date (UTC)", "Created (UTC)", "Created"}, status: {"Status"}, currency: {"Currency"},
+		total: {"Amount"}, refunded: {"Amount Refunded"}, email: {"Customer Email"},
+	}},
+	{title: "Voucherify redemptions", proof: []string{"id", "date", "voucher_code", "result"}, minor: true, utc: true, columns: map[field][]string{
+		number: {"id"}, placed: {"date"}, status: {"result"}, object: {"object"}, gross: {"order_amount"}, credits: {"gift_amount"}, points: {"loyalty_points"},
+	}, lacks: "the file has no order IDs or discount amounts: each redemption becomes an order with the redemption's ID"},
+	{title: "Voucherify orders", proof: []string{"id", "status", "amount", "created_at"}, minor: true, utc: true, columns: map[field][]string{
+		number: {"source_id", "id"}, placed: {"created_at"}, status: {"status"}, gross: {"amount"}, discount: {"total_discount_amount"},
+		currency: {"currency"}, // of an export of ours
+	}},
+}
+
+// state is what a status means here.
+type state struct {
+	status string // "" for a row that never was an order
+	// refunded: all of the money went back, and partly: some of it.
+	refunded, partly bool
+}
+
+// states has the statuses of all systems.
+var states = [...]struct {
+	state
+	words string
+}{
+	{state{status: wire.OrderPaid}, vocabulary.OrderPaid},
+	{state{status: wire.OrderFulfilled}, vocabulary.OrderFulfilled},
+	{state{status: wire.OrderPaid, refunded: true}, vocabulary.OrderRefunded},
+	{state{status: wire.OrderPaid, partly: true}, vocabulary.OrderPartlyRefunded},
+	{state{status: wire.OrderCreated}, vocabulary.OrderOpen},
+	{state{status: wire.OrderCanceled}, vocabulary.OrderCancelled},
+	{state{}, vocabulary.OrderNever},
+}
+
+// stateOf reads a status. WooCommerce may write wc- before it.
+func (f *format) stateOf(cell string) (s state, known bool) {
+	word := spelling.Fold(strings.TrimPrefix(cell, "wc-"))
+	if s, known = f.states[word]; known {
+		return s, true
+	}
+	for i := range states {
+		if word != "" && vocabulary.IsName(states[i].words, word) {
+			return states[i].state, true
+		}
+	}
+	return s, false
+}
+
+// formatOf finds who wrote a file; nil for nobody who is known.
+func formatOf(header []string) *format {
+	for i := range formats {
+		if !slices.ContainsFunc(formats[i].proof, func(name string) bool { return len(find(header, name)) == 0 }) {
+			return &formats[i]
+		}
+	}
+	return nil
+}
+
+// find returns the places of the columns with a name. # at its end stands for a number.
+func find(header []string, name string) (places []int) {
+	name, numbered := strings.CutSuffix(name, "#")
+	name = spelling.Fold(name)
+	for i, cell := range header {
+		if cell = spelling.Fold(cell); numbered {
+			cell = strings.TrimRight(cell, "0123456789")
+		}
+		if cell == name {
+			places = append(places, i)
+		}
+	}
+	return places
+}

@@ -1,0 +1,115 @@
+package orders
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// readCodes reads the codes of a row that has them in a column. Several with commas between them share one discount, which
+// counts as the first one's: a return refunds the same.
+func (r *row) readCodes(o *Order) {
+	if r.has(object) { // a redemption
+		c := Code{Code: r.get(code), Took: r.money(o, credits, r.get(credits)), Points: r.count(o, points, r.get(points))}
+		if c.Card = c.Took > 0; !c.Card {
+			c.Took, o.Unclear = o.Discount, r.get(discount) == ""
+		}
+		o.Codes = append(o.Codes, c)
+		return
+	}
+	took := o.Discount
+	for text := range strings.SplitSeq(r.get(code), ",") {
+		if text = strings.TrimSpace(text); text != "" && (!r.format.list || wire.CellValue(text) != "") {
+			o.addCode(Code{Code: text, Took: took})
+			took, o.Unclear = 0, r.get(discount) == ""
+		}
+	}
+}
+
+// addCode adds what a code took. A card may have paid twice.
+func (o *Order) addCode(c Code) {
+	if i := slices.IndexFunc(o.Codes, func(had Code) bool { return had.Code == c.Code }); i >= 0 {
+		o.Codes[i].Took += c.Took
+	} else if len(o.Codes) < coupon.RedeemablesMax {
+		o.Codes = append(o.Codes, c)
+	} else {
+		o.fail(o.Line, "the order has too many codes")
+	}
+}
+
+// addLine adds the goods of a row that has one line of its order.
+func (r *row) addLine(o *Order) {
+	if o.Bad != "" || r.get(quantity) == "" && !r.sumsLines() {
+		return
+	}
+	if strings.HasPrefix(spelling.ASCII(r.get(quantity)), "-") && !r.has(total, gross) {
+		r.creditNotes++
+		r.wrong(o, quantity, r.get(quantity), ", so this is a credit note and is not imported. Record it as a refund of the original order")
+		return
+	}
+	n, whole := r.units(o, quantity, r.get(quantity))
+	switch {
+	case r.get(lineTotal) != "":
+		o.addItem(r.get(itemID), r.get(itemName), n, r.money(o, lineTotal, r.get(lineTotal)))
+	case whole && r.get(price) != "":
+		o.addItem(r.get(itemID), r.get(itemName), n, n*r.money(o, price, r.get(price)))
+	case r.sumsLines():
+		o.fail(r.line, "the line amount cannot be calculated: it needs a price and a whole quantity of at most 9000, or a column mapped to items.amount")
+	}
+	if r.sumsLines() && coupon.CheckAmount(o.lineSum) != nil {
+		o.fail(r.line, "the order total is outside the allowed range for amounts")
+	}
+}
+
+// addItem keeps a line. Of an order with too many none is kept: a part of them would have the whole discount.
+func (o *Order) addItem(id, name string, quantity, amount int64) {
+	o.lineSum += amount
+	if o.TooLong = o.TooLong || len(o.Items) == coupon.OrderItemsMax; o.TooLong {
+		o.Items = nil
+		return
+	}
+	if quantity > 0 {
+		o.Items = append(o.Items, wire.OrderItem{SourceID: id, Quantity: wire.Some(quantity), Amount: wire.Some(amount), Product: wire.ItemProduct{Name: name}})
+	}
+}
+
+// readLists reads the cells of WooCommerce that have several things in them.
+func (r *row) readLists(o *Order) {
+	for _, one := range entries(r.get(couponList), "code") {
+		o.addCode(Code{Code: member(one, "code"), Took: r.money(o, couponList, member(one, "amount"))})
+	}
+	for _, one := range entries(r.get(refundList), "amount") {
+		o.Refunded += r.money(o, refundList, member(one, "amount"))
+	}
+	for _, at := range r.places[lineList] {
+		switch one := r.cell(at); {
+		case member(one, "giftcard-name") != "":
+			o.addCode(Code{Code: member(one, "giftcard-name"), Took: r.money(o, lineList, member(one, "used_balance")), Card: true})
+		case member(one, "quantity") != "" && member(one, "sub_total") != "": // total is what discounts have left
+			n, _ := r.units(o, lineList, member(one, "quantity"))
+			o.addItem(cmp.Or(member(one, "sku"), member(one, "product_id")), member(one, "name"), n, r.money(o, lineList, member(one, "sub_total")))
+		}
+	}
+}
+
+// entries parts a list whose entries begin with one member. Texts in it may have semicolons of their own.
+func entries(list, first string) (all []string) {
+	for _, rest := range strings.Split(";"+list, ";"+first+":")[1:] {
+		all = append(all, first+":"+rest)
+	}
+	return all
+}
+
+// member returns the value of the first name:value with this name; "" for none.
+func member(entry, name string) string {
+	for part := range strings.SplitSeq(entry, "|") {
+		if value, ok := strings.CutPrefix(part, name+":"); ok {
+			return strings.TrimSpace(value)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,93 @@
+package orders
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Detect returns the field of each column ("" if unknown) and the title of the export format, if
+// any. With generic, export formats are not considered.
+func Detect(header []string, generic bool) (fields []string, title string) {
+	places := listPlaces(header)
+	if known := formatOf(header); known != nil && !generic {
+		places, title = known.placesIn(header), known.title
+	}
+	fields = make([]string, len(header))
+	for what, columns := range places {
+		for _, at := range columns {
+			fields[at] = string(what)
+		}
+	}
+	return fields, title
+}
+
+func (f *format) placesIn(header []string) map[field][]int {
+	places := map[field][]int{}
+	for _, columns := range [...]map[field][]string{added, f.columns} {
+		for what, names := range columns {
+			for _, name := range names {
+				places[what] = append(places[what], find(header, name)...)
+			}
+		}
+	}
+	return places
+}
+
+// applyMeanings overrides the detected columns.
+func (f *File) applyMeanings() {
+	for _, m := range f.options.Meanings {
+		at := slices.IndexFunc(f.header, func(name string) bool { return strings.TrimSpace(name) == m.Column })
+		for what, columns := range f.places {
+			f.places[what] = slices.DeleteFunc(columns, func(column int) bool { return column == at })
+		}
+		if at >= 0 && m.Means != wire.MeansNote {
+			f.places[field(m.Means)] = []int{at}
+		}
+	}
+	maps.DeleteFunc(f.places, func(_ field, columns []int) bool { return len(columns) == 0 })
+}
+
+// StatusOf returns the meaning of a status value in mapping terms, or "" if it is unknown. f is nil
+// if the header was rejected.
+func (f *File) StatusOf(cell string) string {
+	s, known := new(format).stateOf(cell)
+	if f != nil {
+		s, known = (&row{File: f, cells: slices.Repeat([]string{cell}, len(f.header))}).state()
+	}
+	switch {
+	case !known:
+		return ""
+	case s.refunded:
+		return "refunded"
+	}
+	return map[string]string{"": wire.MeansSkip, wire.OrderPaid: "paid", wire.OrderFulfilled: "fulfilled", wire.OrderCreated: "pending", wire.OrderCanceled: "cancelled"}[s.status]
+}
+
+// Settings returns the mapping settings that matter for this file, with their values.
+func (f *File) Settings() map[string]string {
+	if f == nil {
+		return map[string]string{}
+	}
+	all := map[string]string{wire.QuestionDates: f.options.Dates}
+	if !f.format.list {
+		return all
+	}
+	all[wire.QuestionAmounts] = wire.AmountsMajor
+	if f.format.minor {
+		all[wire.QuestionAmounts] = wire.AmountsMinor
+	}
+	if f.hasOnlyLines() {
+		all["total"] = "zero"
+	}
+	return all
+}
+
+// hasOnlyLines reports whether the file has line amounts but no order totals.
+func (f *File) hasOnlyLines() bool {
+	return !f.has(total, gross) && f.has(quantity) && f.has(price, lineTotal)
+}
+
+func (f *File) sumsLines() bool { return f.options.SumLines && f.hasOnlyLines() }

@@ -1,0 +1,285 @@
+package orders
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Options say what a file does not.
+type Options struct {
+	Currency string         // of amounts without one
+	Zone     *time.Location // of times without one
+	Dates    string         // wire.DatesDMY or wire.DatesMDY; "" where the file tells
+	// Amounts and Meanings are what was answered about a list that no known system has written.
+	Amounts  string
+	Meanings []wire.ColumnMeaning
+	Generic  bool // do not detect export formats
+	SumLines bool // in a file without totals, an order's amount is the sum of its lines
+}
+
+// File is a list whose columns are known.
+type File struct {
+	open    func() (*spreadsheet.Table, error)
+	options Options
+	format  *format
+	header  []string
+	places  map[field][]int
+	// witness is a date that tells which number is the month; "" for none.
+	witness string
+	// unitTold says that a list has told in which unit its money is. Until then unitOpen asks for it, if that matters.
+	unitTold    bool
+	unitOpen    string
+	rollbacks   rollbacks
+	creditNotes int
+	notes       []string
+	doubts      []wire.Doubt
+}
+
+// IsHeader reports the header of a file that Open reads.
+func IsHeader(cells []string) bool { return formatOf(cells) != nil || lacks(listPlaces(cells)) == nil }
+
+func refuse(format string, args ...any) error {
+	return &spreadsheet.FileError{Message: fmt.Sprintf(format, args...)}
+}
+
+// Open finds out who wrote a file, and reads it once for what no row tells alone. open begins the file anew each time. A file
+// that cannot be read is a *spreadsheet.FileError; where an answer would settle that, Doubts of the file says so.
+func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
+	t, err := open()
+	if err != nil {
+		return nil, err
+	}
+	f := &File{open: open, options: o, header: slices.Clone(t.Header()), places: map[field][]int{}}
+	if f.format = formatOf(f.header); f.format == nil || o.Generic {
+		err = f.beList()
+	} else {
+		err = f.beExport()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return f, f.study()
+}
+
+// beExport reads the header of a file whose format is known.
+func (f *File) beExport() error {
+	if f.format.utc {
+		f.options.Zone = time.UTC
+	}
+	f.places = f.format.placesIn(f.header)
+	f.applyMeanings()
+	return f.checkHeader()
+}
+
+func (f *File) has(some ...field) bool {
+	return slices.ContainsFunc(some, func(what field) bool { return len(f.places[what]) > 0 })
+}
+
+// checkHeader refuses a file without which no order would count for anybody, or each would be of today.
+func (f *File) checkHeader() error {
+	for _, what := range [...]field{number, placed, status, object} {
+		if names := f.format.columns[what]; len(names) > 0 && !f.has(what) {
+			return refuse("The file has %s, but no column %s: include it in the export", f.format.title, names[0])
+		}
+	}
+	if f.has(sourceID, email, phone) {
+		return nil
+	}
+	if names := f.format.columns[email]; len(names) > 0 {
+		return refuse("The file has %s, but no customers: include %s in the export, or add a column customer_source_id", f.format.title, names[0])
+	}
+	return refuse("The file has %s, but no column customer_source_id, and Voucherify's internal customer IDs cannot "+
+		"be matched. For redemptions, include it in the export. For orders, use `scrip history import --customers`", f.format.title)
+}
+
+// row is the cells of one line.
+type row struct {
+	*File
+	cells []string
+	line  int
+}
+
+// get returns the first cell of a field that has something in it.
+func (r *row) get(what field) string {
+	for _, at := range r.places[what] {
+		if cell := r.cell(at); cell != "" {
+			return cell
+		}
+	}
+	return ""
+}
+
+func (r *row) cell(at int) string {
+	if at >= len(r.cells) {
+		return ""
+	}
+	cell := strings.Clone(strings.TrimSpace(headers.Cell(r.cells[at]))) // the cells are lent
+	if cell == "NULL" || cell == `\N` {                                 // as databases write nothing
+		return ""
+	}
+	return cell
+}
+
+// eachRow hands out the rows, or what is wrong with one. It returns how the file was read.
+func (f *File) eachRow(yield func(*row, *spreadsheet.RowError) error) (notes []string, err error) {
+	t, err := f.open()
+	if err != nil {
+		return nil, err
+	}
+	t.Key(f.places[number][0])
+	for {
+		cells, err := t.Read()
+		var bad *spreadsheet.RowError
+		switch {
+		case errors.Is(err, io.EOF):
+			return t.Notes(), nil
+		case err != nil && !errors.As(err, &bad):
+			return nil, err
+		case len(cells) > len(f.header):
+			bad = &spreadsheet.RowError{Line: t.Line(), Code: (&row{File: f, cells: cells}).get(number), Message: "has more cells than the header"}
+		}
+		if err := yield(&row{f, cells, t.Line()}, bad); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// study finds out which number of a date is the month, in which unit money is, and what was rolled back.
+func (f *File) study() error {
+	f.witness = witnesses[f.options.Dates]
+	unclear := ""
+	var days *wire.Doubt
+	_, err := f.eachRow(func(r *row, bad *spreadsheet.RowError) error {
+		if bad != nil {
+			return nil
+		}
+		switch cell := r.get(placed); {
+		case f.witness != "":
+		case isWitness(cell):
+			f.witness = cell
+		case unclear == "":
+			_, unclear = wire.ParseDates([]string{cell}, time.UTC)
+			_, days = wire.OrderOfDays(f.header[f.places[placed][0]], []string{cell})
+		}
+		r.noteUnit()
+		return f.rollbacks.note(r)
+	})
+	if err == nil && f.witness == "" && unclear != "" {
+		if days != nil {
+			days.Ways = slices.DeleteFunc(days.Ways, func(way wire.ImportChoice) bool { return witnesses[way.Means] == "" })
+			f.doubts = append(f.doubts, *days)
+		}
+		return refuse("%s, and the date format is ambiguous: set dates=dmy or dates=mdy", unclear)
+	}
+	if err == nil && f.unitOpen != "" {
+		return refuse("%s", f.unitOpen)
+	}
+	return err
+}
+
+// Each hands out the orders of the file, once. One is the receiver's.
+func (f *File) Each(yield func(*Order) error) error {
+	var o *Order // its rows stand together
+	var left, nobodys int
+	flush := func() error {
+		if o == nil {
+			return nil
+		}
+		if o.Bad == "" && o.Customer == (wire.Person{}) {
+			nobodys++
+		}
+		if f.sumsLines() {
+			o.Amount = max(o.Amount, o.lineSum)
+		}
+		whole := o
+		o = nil
+		return yield(whole)
+	}
+	notes, err := f.eachRow(func(r *row, bad *spreadsheet.RowError) error {
+		name := r.get(number)
+		if bad != nil {
+			name = bad.Code
+		}
+		first := o == nil || name == "" || name != o.Number
+		if first {
+			if err := flush(); err != nil {
+				return err
+			}
+			o = &Order{Number: name, Line: r.line}
+		}
+		switch {
+		case bad != nil:
+			o.fail(bad.Line, bad.Message)
+		case first && !r.begin(o):
+			o, left = nil, left+1
+		default:
+			if f.format.list {
+				r.agrees(o)
+			}
+			r.addLine(o)
+		}
+		return nil
+	})
+	if err == nil {
+		err = flush()
+	}
+	f.notes = append(notes, f.counted(left, nobodys)...)
+	return err
+}
+
+func (f *File) counted(left, nobodys int) []string {
+	notes := []string{"read as " + f.format.title}
+	if f.format.lacks != "" {
+		notes = append(notes, f.format.lacks)
+	}
+	if f.format.list {
+		notes = append(notes, f.listNotes()...)
+	}
+	if !f.has(code, couponList) {
+		notes = append(notes, "the file has no codes: its orders count only toward customer history")
+	}
+	if left > 0 {
+		notes = append(notes, fmt.Sprintf("rows skipped (failed, draft, rolled back or without a code): %d", left))
+	}
+	if f.creditNotes > 0 {
+		notes = append(notes, fmt.Sprintf("credit notes, which are not imported: %d", f.creditNotes))
+	}
+	if nobodys > 0 {
+		notes = append(notes, fmt.Sprintf("orders without a customer: %d", nobodys))
+	}
+	return notes
+}
+
+// Doubts are what Open has refused the file for, and somebody can answer.
+func (f *File) Doubts() []wire.Doubt {
+	if f == nil {
+		return nil
+	}
+	return f.doubts
+}
+
+// Notes say how the file was read, after Each.
+func (f *File) Notes() []string { return f.notes }
+
+// Columns says what each column that is read means, in the order of the file.
+func (f *File) Columns() (out []wire.ImportColumn) {
+	fields := map[int]field{}
+	for what, places := range f.places {
+		for _, at := range places {
+			fields[at] = what
+		}
+	}
+	for _, at := range slices.Sorted(maps.Keys(fields)) {
+		out = append(out, wire.ImportColumn{Name: f.header[at], Field: string(fields[at])})
+	}
+	return out
+}

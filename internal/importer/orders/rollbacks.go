@@ -1,0 +1,64 @@
+package orders
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Voucherify writes a rollback as a row of its own, which does not name its redemption. So each undoes one earlier
+// redemption of the same code, by the same customer, of the same credits: whichever it was, the same is counted.
+
+// rollbacksMax bounds what is remembered, at some 200 bytes each.
+const rollbacksMax = 500_000
+
+type rollbacks struct {
+	count int
+	when  map[rolledBack][]wire.Time
+}
+
+type rolledBack struct{ code, customer, credits, points string }
+
+func (r *row) rolledBack() rolledBack {
+	sum := func(what field) string { return strings.TrimLeft(r.get(what), "-0") }
+	return rolledBack{r.get(code), r.get(sourceID), sum(credits), sum(points)}
+}
+
+func (r *row) isRollback() bool { return strings.Contains(r.get(object), "rollback") }
+
+// note remembers a row that is a rollback.
+func (b *rollbacks) note(r *row) error {
+	if is, _ := r.format.stateOf(r.get(status)); !r.isRollback() || is.status == "" || r.get(code) == "" {
+		return nil
+	}
+	if b.count++; b.count > rollbacksMax {
+		return refuse("The file has more than %d rollbacks: export one campaign at a time", rollbacksMax)
+	}
+	var unreadable Order
+	at := r.date(&unreadable)
+	if unreadable.Bad != "" {
+		return refuse("A rollback cannot be read, so its redemption would count: %s", unreadable.Bad)
+	}
+	if b.when == nil {
+		b.when = map[rolledBack][]wire.Time{}
+	}
+	of := r.rolledBack()
+	i, _ := slices.BinarySearch(b.when[of], at)
+	b.when[of] = slices.Insert(b.when[of], i, at)
+	return nil
+}
+
+// undoes reports a rollback, and a redemption for which there is one. That is used up then.
+func (b *rollbacks) undoes(r *row) bool {
+	if r.isRollback() {
+		return true
+	}
+	of, at := r.rolledBack(), r.date(new(Order))
+	i, _ := slices.BinarySearch(b.when[of], at)
+	if at == 0 || i == len(b.when[of]) {
+		return false
+	}
+	b.when[of] = slices.Delete(b.when[of], i, i+1)
+	return true
+}

@@ -1,0 +1,126 @@
+package spreadsheet
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+)
+
+// textEncoding is how the characters of a file are written.
+type textEncoding struct {
+	name   string              // "" for UTF-8, which needs no note
+	skip   int64               // the mark at the start
+	from   encoding.Encoding   // nil for UTF-8
+	others []encoding.Encoding // that fit nearly as well
+}
+
+// reader reads the text from its start, as UTF-8.
+func (e *textEncoding) reader(file io.ReaderAt, size int64) io.Reader {
+	raw := io.NewSectionReader(file, e.skip, size-e.skip)
+	if e.from == nil {
+		return raw
+	}
+	return transform.NewReader(raw, e.from.NewDecoder())
+}
+
+// marks begin a text and say how it is written. The longer ones come first.
+var marks = []struct {
+	begin string
+	is    textEncoding
+}{
+	{"\xef\xbb\xbf", textEncoding{}},
+	{"\xff\xfe", textEncoding{name: "UTF-16", from: unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)}},
+	{"\xfe\xff", textEncoding{name: "UTF-16", from: unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)}},
+}
+
+// UTF8 returns a text as UTF-8 in whatever encoding it was saved. One that is UTF-8 is returned as it is.
+func UTF8(text []byte) ([]byte, error) {
+	file, size := bytes.NewReader(text), int64(len(text))
+	e, err := encodingOf(file, size, text[:min(len(text), headBytes)])
+	if err != nil || e.from == nil {
+		return text, err
+	}
+	return io.ReadAll(e.reader(file, size))
+}
+
+func encodingOf(file io.ReaderAt, size int64, head []byte) (*textEncoding, error) {
+	for _, m := range marks {
+		if bytes.HasPrefix(head, []byte(m.begin)) {
+			found := m.is
+			found.skip = int64(len(m.begin))
+			return &found, nil
+		}
+	}
+	if little, big := zeros(head); little || big {
+		order := unicode.LittleEndian
+		if big {
+			order = unicode.BigEndian
+		}
+		return &textEncoding{name: "UTF-16", from: unicode.UTF16(order, unicode.IgnoreBOM)}, nil
+	}
+	return encodingOfAll(file, size)
+}
+
+// zeros tells UTF-16 without a mark: of each separator, digit and Latin letter one byte is zero, and
+// always on the same side. No other text has zeros.
+func zeros(head []byte) (little, big bool) {
+	var at [2]int
+	for i, c := range head {
+		if c == 0 {
+			at[i%2]++
+		}
+	}
+	const enough = 8 // of so many bytes one is zero, where most of the text is in another script
+	return at[0] == 0 && at[1]*enough > len(head), at[1] == 0 && at[0]*enough > len(head)
+}
+
+// encodingOfAll reads the file through. Where it is not UTF-8, it is in an older encoding, found from
+// all that it has. A few broken characters in UTF-8 cost their rows only.
+func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
+	in := io.NewSectionReader(file, 0, size)
+	buf := make([]byte, 0, 256<<10)
+	whole, broken, seen := 0, 0, triples{}
+	for done := false; !done; {
+		n, err := in.Read(buf[len(buf):cap(buf)])
+		if err != nil && !errors.Is(err, io.EOF) {
+			return nil, err
+		}
+		buf, done = buf[:len(buf)+n], err != nil
+		good, bad, rest := characters(buf, done)
+		if whole, broken = whole+good, broken+bad; bad > 0 {
+			seen.add(buf[:len(buf)-rest])
+		}
+		buf = buf[:copy(buf, buf[len(buf)-rest:])]
+	}
+	if broken <= whole {
+		return &textEncoding{}, nil
+	}
+	found, ok := seen.best()
+	if !ok {
+		return nil, refuse("the file's character encoding is not recognized: save it as CSV UTF-8")
+	}
+	return &found, nil
+}
+
+// characters counts those above ASCII in UTF-8, and bytes that are part of none. Of the last one a
+// rest may be missing.
+func characters(text []byte, last bool) (good, bad, rest int) {
+	if utf8.Valid(text) {
+		return utf8.RuneCount(text), 0, 0
+	}
+	for len(text) > 0 && (last || utf8.FullRune(text)) {
+		c, width := utf8.DecodeRune(text)
+		if c == utf8.RuneError && width == 1 {
+			bad++
+		} else if width > 1 {
+			good++
+		}
+		text = text[width:]
+	}
+	return good, bad, len(text)
+}

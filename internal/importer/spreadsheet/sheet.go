@@ -1,0 +1,218 @@
+package spreadsheet
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+)
+
+// sheet reads the rows of one sheet.
+type sheet struct {
+	*partReader
+
+	book  *workbook
+	part  *sheetPart
+	line  int
+	key   int // the column that tells the rows apart; -1 while nobody has named one
+	cells []string
+	bytes int
+	hid   int    // rows with something in them that the sheet does not show
+	bad   string // what is wrong with this row; the first thing only
+
+	badColumns []int    // of all cells of this row that are wrong
+	header     int      // its line, until the merged cells below it are known; else 0
+	merged     []merged // that begin below this row, in their order
+	over       []merged // this row
+}
+
+func (w *workbook) rows(part *sheetPart) (*sheet, error) {
+	in, err := w.part(part.part, sheetBytesMax)
+	return &sheet{partReader: in, book: w, part: part, key: -1}, err
+}
+
+// Line returns the number of the row.
+func (s *sheet) Line() int { return s.line }
+
+// Key is for the code of a RowError.
+func (s *sheet) Key(column int) { s.key = column }
+
+// Read returns the next row that the sheet has, also an empty one.
+func (s *sheet) Read() ([]string, error) {
+	if header := s.header; header > 0 {
+		s.header = 0
+		if err := s.readMerged(header); err != nil {
+			return nil, err
+		}
+	}
+	for {
+		e, err := s.next()
+		switch {
+		case errors.Is(err, io.EOF):
+			return nil, damaged(fmt.Errorf("%s ends after row %d", s.name, s.line))
+		case err != nil:
+			return nil, damaged(err)
+		}
+		switch e.kind {
+		case nodeBegin:
+			if string(e.name) == "row" {
+				return s.row(&e)
+			}
+		case nodeEnd:
+			if string(e.name) == "sheetData" {
+				if err := s.finish(); err != nil {
+					return nil, err
+				}
+				return nil, io.EOF
+			}
+		}
+	}
+}
+
+func (s *sheet) row(start *node) ([]string, error) {
+	s.line++
+	if said, err := strconv.Atoi(start.attr("r")); err == nil && said >= s.line {
+		s.line = said
+	}
+	hidden, _ := strconv.ParseBool(start.attr("hidden"))
+	s.cells, s.bytes, s.bad, s.badColumns = s.cells[:0], 0, "", s.badColumns[:0]
+	for at := 0; ; at++ {
+		e, err := s.next()
+		if err != nil {
+			return nil, damaged(unfinished(err))
+		}
+		switch e.kind {
+		case nodeBegin:
+			if at, err = s.cell(&e, at); err != nil {
+				return nil, damaged(err)
+			}
+		case nodeEnd: // of the row
+			if s.fillMerged(); s.bad == "" {
+				if len(s.cells) == 0 {
+					s.cells = append(s.cells, "")
+				} else if hidden {
+					s.hid++
+				}
+				return s.cells, nil
+			}
+			code := ""
+			if s.key >= 0 && s.key < len(s.cells) {
+				code = s.cells[s.key]
+			}
+			return nil, &RowError{Line: s.line, Message: s.bad, Code: code}
+		default:
+			at--
+		}
+	}
+}
+
+// cell reads an element of a row into its column, which is at unless it has a name.
+func (s *sheet) cell(start *node, at int) (column int, err error) {
+	kind, name, style, element := start.attr("t"), start.attr("r"), start.attr("s"), string(start.name)
+	if name != "" {
+		if at, err = columnOf(name); err != nil {
+			return at, err
+		}
+	}
+	value, formula, err := s.value(element)
+	if err != nil || value == "" && !formula {
+		return at, err
+	}
+	text, bad := s.shown(kind, style, value)
+	if value == "" && kind != "str" {
+		bad = "has a formula without a result: open the workbook in a spreadsheet and save it again"
+	}
+	if (kind == "" || kind == "n") && at == s.key && bad == "" && s.format(style).date {
+		bad = "is a date, probably converted by a spreadsheet from a value like MAR-12: format the column as text and re-enter the original value"
+	}
+	switch s.bytes += len(text); {
+	case at >= csvrows.ColumnsMax:
+		bad = fmt.Sprintf("is beyond the limit of %d columns", csvrows.ColumnsMax)
+	case s.bytes > coupon.CSVLineBytesMax:
+		bad = fmt.Sprintf("makes the row longer than %d bytes", coupon.CSVLineBytesMax)
+	default:
+		for len(s.cells) <= at {
+			s.cells = append(s.cells, "")
+		}
+		s.cells[at] = text
+	}
+	if bad != "" && len(s.badColumns) < csvrows.ColumnsMax {
+		s.badColumns = append(s.badColumns, at)
+	}
+	if bad != "" && s.bad == "" {
+		s.bad = "the cell " + cellName(at, s.line) + " " + bad
+	}
+	return at, nil
+}
+
+// value reads to the end of a cell. What it holds stands in v, or as text in is.
+func (s *sheet) value(cell string) (value string, formula bool, err error) {
+	var held []byte
+	inside := false
+	for {
+		e, err := s.next()
+		if err != nil {
+			return "", false, unfinished(err)
+		}
+		switch e.kind {
+		case nodeBegin:
+			switch string(e.name) {
+			case "v":
+				inside = true
+			case "f":
+				formula = true
+			case "is":
+				if held, err = s.text(held, "is"); err != nil {
+					return "", false, err
+				}
+			}
+		case nodeText:
+			if inside {
+				held = append(held, e.text...)
+			}
+		case nodeEnd:
+			if inside = false; string(e.name) == cell {
+				return string(held), formula, nil
+			}
+		}
+	}
+}
+
+// shown is a value as the sheet shows it, or what is wrong with it.
+func (s *sheet) shown(kind, style, value string) (text, bad string) {
+	switch kind {
+	case "s":
+		i, err := strconv.Atoi(value)
+		text, ok := s.book.texts.at(i)
+		if err != nil || !ok {
+			return "", "refers to a string that is missing from the workbook"
+		}
+		return text, ""
+	case "b":
+		return strconv.FormatBool(value == "1" || value == "true"), ""
+	case "", "n":
+		return s.format(style).number(value, s.book.days)
+	case "str":
+		return unescape(value), ""
+	}
+	return value, "" // inline text, a date in words, or an error such as #N/A
+}
+
+// format is how a cell with a style shows its number.
+func (s *sheet) format(style string) *cellFormat {
+	if i, err := strconv.Atoi(style); err == nil && i >= 0 && i < len(s.book.formats) {
+		return &s.book.formats[i]
+	}
+	return new(cellFormat)
+}
+
+func cellName(column, line int) string {
+	name := ""
+	for column++; column > 0; column = (column - 1) / 26 {
+		name = string(rune('A'+(column-1)%26)) + name
+	}
+	return name + strconv.Itoa(line)
+}

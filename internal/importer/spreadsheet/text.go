@@ -1,0 +1,236 @@
+package spreadsheet
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+)
+
+// probeBytes of a text are looked at to find the separator and the header, and of these at most
+// probeRows rows: a header below more notes than that is none that people write.
+const (
+	probeBytes = 64 << 10
+	probeRows  = 50
+)
+
+// separators part cells. The one that stands least in other text is first: it wins where two fit
+// alike.
+const separators = "\t;|,"
+
+func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, error) {
+	enc, err := encodingOf(file, size, head)
+	if err != nil {
+		return nil, err
+	}
+	probe := make([]byte, probeBytes)
+	in := enc.reader(file, size)
+	n, err := io.ReadFull(in, probe)
+	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
+		return nil, err
+	}
+	text := string(probe[:n])
+	if other := otherText(text); other != "" {
+		return nil, refuse("%s", other)
+	}
+	how := layoutOf(text, err == nil, o)
+	in = enc.reader(file, size)
+	if _, err := io.CopyN(io.Discard, in, int64(startOfLine(text, how.line))); err != nil {
+		return nil, err
+	}
+	t := &Table{rows: csvrows.New(in, csvrows.Options{Comma: how.comma, Line: how.line, CR: true, Careless: true}), key: -1, in: enc}
+	header, err := t.rows.Read()
+	var bad *RowError
+	switch {
+	case errors.Is(err, io.EOF):
+		return nil, refuse("the file is empty")
+	case errors.As(err, &bad):
+		return nil, refuse("the header row cannot be read: %v", bad)
+	case err != nil:
+		return nil, err
+	case filled(header) == 0:
+		return nil, refuse("the file is empty")
+	}
+	t.header, t.spaced = slices.Clone(header), len(header) > 1
+	for _, name := range header[1:] {
+		t.spaced = t.spaced && strings.HasPrefix(name, " ")
+	}
+	if inTwoRows(header, how.below) {
+		return nil, twoRows(how.line)
+	}
+	if enc.name != "" {
+		t.notes = append(t.notes, "read as "+enc.name)
+	}
+	if how.above > 0 {
+		t.notes = append(t.notes, counted(how.above, "row", "rows")+" above the header skipped")
+	}
+	return t, nil
+}
+
+// startOfLine returns where a line begins, the first being 1.
+func startOfLine(text string, line int) (at int) {
+	for ; line > 1; line-- {
+		n := strings.IndexAny(text[at:], "\r\n")
+		if n < 0 {
+			return len(text)
+		}
+		if at += n + 1; text[at-1] == '\r' && at < len(text) && text[at] == '\n' {
+			at++
+		}
+	}
+	return at
+}
+
+// layout is how a text is laid out.
+type layout struct {
+	comma byte
+	line  int      // of the header
+	above int      // rows above it
+	below []string // the row after a header that the caller knows
+}
+
+// layoutOf looks at the first rows as each separator would part them. The right one gives a header,
+// and rows as wide as that.
+func layoutOf(text string, cut bool, o *Options) layout {
+	first, _, _ := strings.Cut(text, "\n")
+	if comma, ok := separatorLine(first); ok {
+		found, _ := o.layoutWith(comma, text, 2, cut)
+		return found
+	}
+	best, most := o.layoutWith(',', text, 1, cut)
+	for i := range len(separators) {
+		if found, score := o.layoutWith(separators[i], text, 1, cut); score > most || score == most && score > 0 && best.comma == ',' {
+			best, most = found, score
+		}
+	}
+	return best
+}
+
+// separatorLine reads a line like sep=; with which some programs tell a spreadsheet what parts
+// the cells.
+func separatorLine(line string) (comma byte, ok bool) {
+	line = strings.Trim(line, "\"\r")
+	const begin = "sep="
+	if len(line) <= len(begin) || !strings.EqualFold(line[:len(begin)], begin) {
+		return 0, false
+	}
+	said := line[len(begin):]
+	return said[0], strings.IndexByte(separators, said[0]) >= 0 && strings.Trim(said, separators) == ""
+}
+
+// known is added for a header that the caller knows: no shape outweighs it.
+const known = 1000
+
+// layoutWith reads the text with one separator. The score is the number of columns, less where rows
+// are not as wide as the header.
+func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layout, float64) {
+	in := csvrows.New(strings.NewReader(text[startOfLine(text, line):]), csvrows.Options{Comma: comma, Line: line, CR: true, Careless: true})
+	var rows [][]string
+	var lines []int
+	for len(rows) <= probeRows {
+		cells, err := in.Read()
+		var bad *RowError
+		if err != nil && !errors.As(err, &bad) {
+			break
+		}
+		if err == nil && filled(cells) == 0 {
+			continue
+		}
+		rows, lines = append(rows, slices.Clone(cells)), append(lines, in.Line())
+	}
+	if cut && len(rows) > 1 && len(rows) <= probeRows {
+		rows = rows[:len(rows)-1] // a part of a row
+	}
+	if len(rows) == 0 {
+		return layout{comma: comma, line: line}, 0
+	}
+	at, sure := o.headerOf(rows)
+	width, alike := len(rows[at]), 1
+	for _, row := range rows[at+1:] {
+		if len(row) == width || len(row) > 1 && width > 1 && !slices.ContainsFunc(row[min(width, len(row)):], visible) {
+			alike++
+		}
+	}
+	score := 0.0
+	if width > 1 {
+		part := float64(alike) / float64(len(rows))
+		score = float64(width) * part * part
+	}
+	if sure {
+		score += known
+	}
+	found := layout{comma: comma, line: lines[at], above: at}
+	if sure && at+1 < len(rows) {
+		found.below = rows[at+1]
+	}
+	return found, score
+}
+
+// headerOf returns which row is the header, and whether the caller knows it.
+func (o *Options) headerOf(rows [][]string) (at int, sure bool) {
+	if o.IsHeader != nil {
+		at = slices.IndexFunc(rows, func(row []string) bool { return len(row) > 0 && o.IsHeader(row) })
+		if at >= 0 && !belowNames(rows, at) {
+			return at, true
+		}
+	}
+	// Titles and notes have fewer cells than most rows below them.
+	for at, row := range rows {
+		wider, below := 0, rows[at+1:]
+		for _, other := range below {
+			if filled(other) > filled(row) {
+				wider++
+			}
+		}
+		if wider*2 <= len(below) && (at == 0 || names(row)) {
+			return at, false
+		}
+	}
+	return 0, false
+}
+
+// belowNames reports a row that stands below the names of columns. In one of its cells there is a word that could be
+// one, too, such as Code under Method.
+func belowNames(rows [][]string, at int) bool {
+	row, below := rows[at], rows[at+1:]
+	again := len(below) == 0 || slices.ContainsFunc(below, func(other []string) bool {
+		for i := range min(len(row), len(other)) {
+			if !blank(row[i]) && row[i] == other[i] {
+				return true
+			}
+		}
+		return false
+	})
+	const titles = 2 // cells that a note above a table has
+	return again && slices.ContainsFunc(rows[:at], func(other []string) bool {
+		n := filled(other)
+		return n > titles && n >= filled(row) && names(other)
+	})
+}
+
+// inTwoRows reports names of columns that stand in two rows: a name for several columns has theirs below it.
+func inTwoRows(header, below []string) bool {
+	more, fewer := false, false
+	for i := range max(len(header), len(below)) {
+		above, under := i < len(header) && !blank(header[i]), i < len(below) && !blank(below[i])
+		more, fewer = more || under && !above, fewer || above && !under
+	}
+	return more && fewer && filled(below) > 1 && names(below)
+}
+
+func twoRows(line int) error {
+	return refuse("the header spans two rows, %d and the next: combine them into one row with one name per cell", line)
+}
+
+// names reports cells that can be names of columns: none is a number or a date, and none is there twice.
+func names(cells []string) bool {
+	for i, cell := range cells {
+		if !blank(cell) && (!strings.ContainsFunc(cell, unicode.IsLetter) || slices.Contains(cells[:i], cell)) {
+			return false
+		}
+	}
+	return len(cells) > 0
+}

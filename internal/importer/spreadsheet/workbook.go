@@ -1,0 +1,279 @@
+package spreadsheet
+
+import (
+	"archive/zip"
+	"errors"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// A workbook is read here and not by a library. Those for Go hold a whole sheet in memory to tell a
+// number from text, or end without an error where a sheet is damaged. Tests hold this one against
+// what excelize writes.
+
+// zipBegin begins a ZIP archive, which a workbook is.
+const zipBegin = "PK\x03\x04"
+
+type workbook struct {
+	parts   map[string]*zip.File // by their names in small letters
+	sheets  []sheetPart
+	days    int // added to a date: 1,462 where days are counted from 1904
+	formats []cellFormat
+	texts   texts
+	read    int64 // unpacked bytes of all parts
+}
+
+type sheetPart struct {
+	name, part string
+	hidden     bool
+}
+
+// otherArchives are ZIP archives without a workbook, by a part that they have.
+var otherArchives = []struct{ part, is string }{
+	{"content.xml", "this is an OpenDocument file (.ods)" + saveAs},
+	{"index/document.iwa", "this is a Numbers file: export it from Numbers as Excel (.xlsx) or CSV"},
+	{"index.zip", "this is a Numbers file: export it from Numbers as Excel (.xlsx) or CSV"},
+	{"xl/workbook.bin", "this is a binary workbook (.xlsb)" + saveAs},
+	{"word/document.xml", "this is a text document (Word): copy its table into a spreadsheet, and save that as .xlsx or CSV UTF-8"},
+}
+
+func openWorkbook(file io.ReaderAt, size int64, o *Options) (*Table, error) {
+	archive, err := zip.NewReader(file, size)
+	if err != nil {
+		return nil, damaged(err)
+	}
+	w := &workbook{parts: map[string]*zip.File{}}
+	for _, part := range archive.File {
+		w.parts[strings.ToLower(strings.TrimPrefix(part.Name, "/"))] = part
+	}
+	if w.parts["[content_types].xml"] == nil || w.parts["xl/workbook.bin"] != nil || w.parts["word/document.xml"] != nil {
+		for _, other := range otherArchives {
+			if w.parts[other.part] != nil {
+				return nil, refuse("%s", other.is)
+			}
+		}
+		return nil, refuse("this is a ZIP archive: unpack it, and import the file that is in it")
+	}
+	if err := w.readParts(); err != nil {
+		return nil, err
+	}
+	return w.open(o)
+}
+
+// damaged refuses a workbook that its program did not finish, or that was cut.
+func damaged(err error) error {
+	var known *FileError
+	if errors.As(err, &known) {
+		return err
+	}
+	return refuse("the workbook is damaged (%v)"+saveAs, err)
+}
+
+func (w *workbook) readParts() error {
+	book, targets := "xl/workbook.xml", map[string]string{}
+	err := w.elements("_rels/.rels", func(_ string, e *node) error {
+		if strings.HasSuffix(e.attr("Type"), "/officeDocument") {
+			book = strings.ToLower(strings.TrimPrefix(e.attr("Target"), "/"))
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	folder, name := path.Split(book)
+	err = w.elements(folder+"_rels/"+name+".rels", func(_ string, e *node) error {
+		target := e.attr("Target")
+		if !strings.HasPrefix(target, "/") {
+			target = folder + target
+		}
+		target = strings.ToLower(strings.TrimPrefix(path.Clean(target), "/"))
+		switch kind := e.attr("Type"); {
+		case strings.HasSuffix(kind, "/worksheet"): // others are charts
+			targets[e.attr("Id")] = target
+		case strings.HasSuffix(kind, "/styles"):
+			return w.readFormats(target)
+		case strings.HasSuffix(kind, "/sharedStrings"):
+			return w.texts.read(w, target)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return w.elements(book, func(_ string, e *node) error {
+		switch string(e.name) {
+		case "workbookPr":
+			if on, _ := strconv.ParseBool(e.attr("date1904")); on {
+				w.days = 1462
+			}
+		case "sheet":
+			if len(w.sheets) == sheetsMax {
+				return refuse("the workbook has more than %d sheets: save the one with the table as CSV UTF-8", sheetsMax)
+			}
+			state := e.attr("state")
+			w.sheets = append(w.sheets, sheetPart{e.attr("name"), targets[e.attr("id")], state != "" && state != "visible"})
+		}
+		return nil
+	})
+}
+
+// elements hands out the elements of a part, each with the name of the one around it. A part that
+// is missing has none.
+func (w *workbook) elements(name string, yield func(parent string, e *node) error) error {
+	in, err := w.part(name, partBytesMax)
+	if in == nil || err != nil {
+		return err
+	}
+	open := []string{""}
+	for {
+		e, err := in.next()
+		switch {
+		case errors.Is(err, io.EOF) && len(open) == 1:
+			return nil
+		case err != nil:
+			return damaged(err)
+		}
+		switch e.kind {
+		case nodeBegin:
+			if err := yield(open[len(open)-1], &e); err != nil {
+				return err
+			}
+			if open = append(open, string(e.name)); len(open) > depthMax {
+				return damaged(fmt.Errorf("an element is nested more than %d levels deep", depthMax))
+			}
+		case nodeEnd:
+			if open = open[:len(open)-1]; len(open) == 0 {
+				return damaged(errors.New("a closing tag has no opening tag"))
+			}
+		}
+	}
+}
+
+// open takes the first sheet that has a table: one with a header that the caller knows, or else with
+// any row.
+func (w *workbook) open(o *Options) (*Table, error) {
+	var first *Table
+	var others []string
+	known := false
+	for i := range w.sheets {
+		part := &w.sheets[i]
+		if part.hidden || w.parts[part.part] == nil {
+			continue
+		}
+		t, sure, err := w.openSheet(part, o)
+		switch {
+		case known: // this one is not read, whatever it is
+			if sure {
+				others = append(others, strconv.Quote(part.name))
+			}
+		case err != nil:
+			return nil, err
+		case sure || first == nil:
+			first, known = t, sure
+		}
+	}
+	switch {
+	case first == nil:
+		return nil, refuse("the workbook is empty")
+	case len(w.sheets) > 1:
+		note := fmt.Sprintf("read the sheet %q, one of %d", first.rows.(*sheet).part.name, len(w.sheets))
+		if len(others) > 0 {
+			note += ". Similar tables are in " + strings.Join(others[:min(len(others), 20)], ", ") + ": save and import each as a separate file"
+		}
+		first.notes = append([]string{note}, first.notes...)
+	}
+	return first, nil
+}
+
+// openSheet returns nil for a sheet without rows, and whether the caller knows the header.
+func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, err error) {
+	probe, err := w.rows(part)
+	if err != nil {
+		return nil, false, err
+	}
+	var rows [][]string
+	var lines []int
+	for len(rows) <= probeRows {
+		cells, err := probe.Read()
+		var bad *RowError
+		switch {
+		case errors.Is(err, io.EOF):
+		case errors.As(err, &bad):
+			cells = nil
+		case err != nil:
+			return nil, false, err
+		case filled(cells) == 0:
+			continue
+		}
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		rows, lines = append(rows, slices.Clone(cells)), append(lines, probe.Line())
+	}
+	if len(rows) == 0 {
+		return nil, false, nil
+	}
+	at, sure := o.headerOf(rows)
+	in, err := w.rows(part)
+	if err != nil {
+		return nil, false, err
+	}
+	for in.Line() < lines[at] {
+		var bad *RowError
+		if _, err = in.Read(); err != nil && !errors.As(err, &bad) {
+			return nil, false, err
+		}
+	}
+	if rows[at] == nil {
+		return nil, false, refuse("the header row cannot be read: %v", err)
+	}
+	if sure && at+1 < len(rows) && inTwoRows(rows[at], rows[at+1]) {
+		return nil, false, twoRows(lines[at])
+	}
+	in.header = lines[at]
+	t = &Table{rows: in, header: rows[at], key: -1}
+	if at > 0 {
+		t.notes = append(t.notes, counted(at, "row", "rows")+" above the header skipped")
+	}
+	return t, sure, nil
+}
+
+// partReader reads the XML of a part.
+type partReader struct {
+	*xmlReader
+	name string
+}
+
+// part opens a part of at most so many bytes; nil for one that is missing.
+func (w *workbook) part(name string, most uint64) (*partReader, error) {
+	file := w.parts[name]
+	if file == nil {
+		return nil, nil
+	}
+	if file.UncompressedSize64 > most {
+		return nil, refuse("%s of the workbook has %d MB, above %d: save the sheet as CSV UTF-8", path.Base(name), file.UncompressedSize64>>20, most>>20)
+	}
+	packed, err := file.Open()
+	if err != nil {
+		return nil, damaged(err)
+	}
+	return &partReader{newXMLReader(&unpacked{io.LimitReader(packed, int64(most)), w}), path.Base(name)}, nil
+}
+
+// unpacked counts what is read of a part.
+type unpacked struct {
+	in   io.Reader
+	book *workbook
+}
+
+func (u *unpacked) Read(p []byte) (int, error) {
+	n, err := u.in.Read(p)
+	if u.book.read += int64(n); u.book.read > unpackedBytesMax {
+		return 0, refuse("the workbook has more than %d MB: save the sheet as CSV UTF-8", unpackedBytesMax>>20)
+	}
+	return n, err
+}

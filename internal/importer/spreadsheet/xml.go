@@ -1,0 +1,254 @@
+package spreadsheet
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"unicode/utf8"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// xmlReader reads the XML that workbooks have: elements, attributes and text, without a DOCTYPE.
+// encoding/xml takes ten times as long for a sheet, and has no bound for a text.
+type xmlReader struct {
+	in    *bufio.Reader // its buffer is the longest text that is read
+	tag   bool          // the < of one was read
+	alone bool          // the element that begins has no end of its own
+	name  []byte
+	long  []byte // a tag with a > inside, or a part of a text
+}
+
+type nodeKind uint8
+
+const (
+	nodeText nodeKind = iota
+	nodeBegin
+	nodeEnd
+)
+
+// node is valid until the next one is read.
+type node struct {
+	kind  nodeKind
+	name  []byte // without the prefix of its namespace
+	attrs []byte
+	text  []byte
+}
+
+func newXMLReader(in io.Reader) *xmlReader {
+	return &xmlReader{in: bufio.NewReaderSize(in, coupon.CSVLineBytesMax)}
+}
+
+func (x *xmlReader) next() (node, error) {
+	if x.alone {
+		x.alone = false
+		return node{kind: nodeEnd, name: x.name}, nil
+	}
+	for {
+		if !x.tag {
+			text, err := x.until('<')
+			if err != nil && (!errors.Is(err, io.EOF) || len(bytes.TrimSpace(text)) > 0) {
+				return node{}, unfinished(err)
+			}
+			if err != nil {
+				return node{}, io.EOF
+			}
+			if x.tag = true; len(text) > 1 {
+				text, err = unescaped(text[:len(text)-1])
+				return node{kind: nodeText, text: text}, err
+			}
+		}
+		x.tag = false
+		found, ok, err := x.readTag()
+		if err != nil || ok {
+			return found, err
+		}
+	}
+}
+
+// until reads to a byte, and that one.
+func (x *xmlReader) until(end byte) ([]byte, error) {
+	text, err := x.in.ReadSlice(end)
+	if errors.Is(err, bufio.ErrBufferFull) {
+		err = errors.New("a cell exceeds the maximum row length")
+	}
+	return text, err
+}
+
+func unfinished(err error) error {
+	if errors.Is(err, io.EOF) {
+		return io.ErrUnexpectedEOF
+	}
+	return err
+}
+
+// readTag reads what stands after a <. It is not ok for what says nothing, such as a comment.
+func (x *xmlReader) readTag() (found node, ok bool, err error) {
+	tag, err := x.until('>')
+	if err != nil {
+		return node{}, false, unfinished(err)
+	}
+	switch tag[0] {
+	case '!':
+		return x.readSpecial(tag)
+	case '?':
+		return node{}, false, nil
+	case '/':
+		return node{kind: nodeEnd, name: local(bytes.TrimSpace(tag[1 : len(tag)-1]))}, true, nil
+	}
+	if bytes.IndexByte(tag, '"') >= 0 || bytes.IndexByte(tag, '\'') >= 0 {
+		if tag, err = x.closed(tag); err != nil {
+			return node{}, false, err
+		}
+	}
+	if tag = tag[:len(tag)-1]; len(tag) > 0 && tag[len(tag)-1] == '/' {
+		x.alone, tag = true, tag[:len(tag)-1]
+	}
+	end := bytes.IndexAny(tag, " \t\r\n")
+	if end < 0 {
+		end = len(tag)
+	}
+	found = node{kind: nodeBegin, name: local(tag[:end]), attrs: tag[end:]}
+	if len(found.name) == 0 {
+		return node{}, false, errors.New("an element has no name")
+	}
+	if x.alone {
+		x.name = append(x.name[:0], found.name...)
+	}
+	return found, true, nil
+}
+
+// closed reads on where the > was part of an attribute.
+func (x *xmlReader) closed(tag []byte) ([]byte, error) {
+	for from, quote := 0, byte(0); ; {
+		for _, c := range tag[from:] {
+			if quote == 0 && (c == '"' || c == '\'') {
+				quote = c
+			} else if c == quote {
+				quote = 0
+			}
+		}
+		if quote == 0 {
+			return tag, nil
+		}
+		if from == 0 {
+			x.long = append(x.long[:0], tag...)
+		}
+		more, err := x.until('>')
+		if err != nil {
+			return nil, unfinished(err)
+		}
+		if from = len(x.long); from > coupon.CSVLineBytesMax {
+			return nil, errors.New("an element is too long")
+		}
+		x.long = append(x.long, more...)
+		tag = x.long
+	}
+}
+
+// readSpecial reads a comment, or text that is not escaped.
+func (x *xmlReader) readSpecial(tag []byte) (found node, ok bool, err error) {
+	const comment, text = "!--", "![CDATA["
+	begin, end := comment, "-->"
+	if bytes.HasPrefix(tag, []byte(text)) {
+		begin, end = text, "]]>"
+	} else if !bytes.HasPrefix(tag, []byte(comment)) {
+		return node{}, false, errors.New("it has a DOCTYPE")
+	}
+	x.long = append(x.long[:0], tag[len(begin):]...)
+	for !bytes.HasSuffix(x.long, []byte(end)) {
+		more, err := x.until('>')
+		if err != nil {
+			return node{}, false, unfinished(err)
+		}
+		if x.long = append(x.long, more...); len(x.long) > coupon.CSVLineBytesMax {
+			return node{}, false, errors.New("a string is too long")
+		}
+	}
+	return node{kind: nodeText, text: x.long[:len(x.long)-len(end)]}, begin == text, nil
+}
+
+func local(name []byte) []byte { return name[bytes.IndexByte(name, ':')+1:] }
+
+// attr returns an attribute of an element, whatever its namespace; "" for none.
+func (n *node) attr(name string) string {
+	for rest := n.attrs; ; {
+		at := bytes.IndexByte(rest, '=')
+		if at < 0 {
+			return ""
+		}
+		own := local(bytes.TrimSpace(rest[:at]))
+		rest = bytes.TrimLeft(rest[at+1:], " \t\r\n")
+		if len(rest) == 0 {
+			return ""
+		}
+		end := bytes.IndexByte(rest[1:], rest[0])
+		if end < 0 {
+			return ""
+		}
+		if string(own) == name {
+			value, _ := unescaped(rest[1 : end+1]) // what is no escape stands for itself
+			return string(value)
+		}
+		rest = rest[end+2:]
+	}
+}
+
+// unescaped reads &amp; and its like, and ends lines with LF, in place.
+func unescaped(text []byte) ([]byte, error) {
+	if !utf8.Valid(text) {
+		return text, errors.New("it is not in UTF-8")
+	}
+	if bytes.IndexByte(text, '\r') >= 0 {
+		text = bytes.ReplaceAll(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
+	}
+	from := bytes.IndexByte(text, '&')
+	if from < 0 {
+		return text, nil
+	}
+	out := text[:from]
+	for rest := text[from:]; len(rest) > 0; {
+		if rest[0] != '&' {
+			n := bytes.IndexByte(rest, '&')
+			if n < 0 {
+				n = len(rest)
+			}
+			out, rest = append(out, rest[:n]...), rest[n:]
+			continue
+		}
+		end := bytes.IndexByte(rest, ';')
+		c, ok := escapeOf(rest[1:max(end, 1)])
+		if !ok {
+			return text, fmt.Errorf("%.10q is not a valid XML entity", rest)
+		}
+		out, rest = utf8.AppendRune(out, c), rest[end+1:]
+	}
+	return out, nil
+}
+
+func escapeOf(name []byte) (c rune, ok bool) {
+	switch string(name) {
+	case "amp":
+		return '&', true
+	case "lt":
+		return '<', true
+	case "gt":
+		return '>', true
+	case "quot":
+		return '"', true
+	case "apos":
+		return '\'', true
+	}
+	if len(name) < 2 || name[0] != '#' {
+		return 0, false
+	}
+	digits, base := name[1:], 10
+	if digits[0] == 'x' {
+		digits, base = digits[1:], 16
+	}
+	n, err := strconv.ParseUint(string(digits), base, 31)
+	return rune(n), err == nil && utf8.ValidRune(rune(n))
+}
