@@ -10534,7 +10534,7 @@ components:
         stops: {type: boolean, description: 'Whether the question blocks the import until answered, in projects with `questions_stop_imports`.'}
         remembered: {type: boolean, description: 'Whether the answer was saved from an earlier import.'}
         digits: {type: integer, description: 'The number of digits in a secret column, if all values are numbers of the same length.'}
-        supposes: {type: string, description: 'Returned only by v1.2.0. A dry run with the answer reports its totals.'}
+        supposes: {type: string, description: 'The first amount in the file, if the totals of the choices assume that it is a gift card balance.'}
         rows: {type: integer, description: 'The number of affected codes, if `values` lists only the first of them.'}
         more: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}, description: 'Other possible meanings of the column. Once chosen, a meaning appears in `answers`.'}
     ImportValue:
@@ -10561,8 +10561,8 @@ components:
         several: {type: boolean, description: 'Whether the choice can be combined with others that have `several` set.'}
         rows: {type: integer, description: 'The rows whose codes are usable with this choice.'}
         money: {type: string, description: 'The remaining gift card balance of those rows, if known.'}
-        spendable: {type: array, items: {type: string}, description: 'Returned only by v1.2.0. A dry run with the answer reports its totals.'}
-        units: {type: array, items: {$ref: '#/components/schemas/ImportUnit'}, description: 'Returned only by v1.2.0. A dry run with the answer reports its totals.'}
+        spendable: {type: array, items: {type: string}, description: 'The total spendable gift card balance, given this choice and the answers so far. Has one total per unit if the amount unit is undecided. Included in dry runs of small files when it differs between choices.'}
+        units: {type: array, items: {$ref: '#/components/schemas/ImportUnit'}, description: 'If there are two totals, the amount unit that each assumes.'}
     ImportUnit:
       description: 'An answer to the follow-up question about the amount unit.'
       type: object

@@ -78,6 +78,7 @@
 //	study_rows.go   rows that somebody should look at, and codes that stand twice
 //	study_left_out.go  other rows of a code that somebody leaves out
 //	study_questions.go  what is asked about it, and what the answers make of it
+//	study_foresee.go    the spendable total for each answer
 //	study_mapping.go    the mapping table and the preview
 //	origin_rows.go  files of other shop systems
 //	words.go        says errors in the words of the file's columns

@@ -61,7 +61,8 @@ type Studied struct {
 	// NoRoom: the report has a refusal, since there is no room for them.
 	NoRoom bool
 
-	unread []string // the columns for which rows cannot be read until they are dropped
+	spendable []string // what the gift cards can pay, in each currency
+	unread    []string // the columns for which rows cannot be read until they are dropped
 }
 
 // Study reads a spooled file once, before there is a job: how its cells are meant, and whether
@@ -72,7 +73,10 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 	if err != nil || q.Check == nil {
 		return out, err
 	}
-	return out, r.foreseeLosses(ctx, name, asked, seen, out)
+	if err := r.foreseeLosses(ctx, name, asked, seen, out); err != nil {
+		return nil, err
+	}
+	return out, r.foresee(ctx, name, asked, seen, out)
 }
 
 func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersSeen) (*Studied, error) {
@@ -122,6 +126,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
 			out.LargestCard, out.OnCards = max(out.LargestCard, s.largest), out.OnCards+s.total
+			out.spendable = append(out.spendable, wire.Money(s.spendable, kind.currency))
 		}
 	}
 	return out, nil

@@ -74,7 +74,7 @@ type ImportQuestion struct {
 	More []ImportChoice `json:"more,omitempty"`
 	// Digits is how many the cells of a secret have, if they are numbers of one length.
 	Digits int64 `json:"digits,omitempty"`
-	// Supposes is set only by v1.2.0 servers.
+	// Supposes is the first amount of the list, where the sums of the answers suppose that it is on a gift card.
 	Supposes string `json:"supposes,omitempty"`
 }
 
@@ -102,9 +102,11 @@ type ImportChoice struct {
 	// Rows are those whose codes work by it, and Money is what is left on their gift cards, where that is known.
 	Rows  int64  `json:"rows,omitempty"`
 	Money string `json:"money,omitempty"`
-	// Spendable and Units are set only by v1.2.0 servers. A dry run with the answer reports its totals.
-	Spendable []string     `json:"spendable,omitempty"`
-	Units     []ImportUnit `json:"units,omitempty"`
+	// Spendable is what all gift cards of the list could pay by it and the answers so far. While the unit of money is open it has
+	// one sum for each. A dry run of a short list tells it, where the answers differ in that.
+	Spendable []string `json:"spendable,omitempty"`
+	// Units has, for each of two sums, the answer about the unit of money, and what the first amount is by it.
+	Units []ImportUnit `json:"units,omitempty"`
 }
 
 // ImportUnit is an answer to a question that another answer would bring.

@@ -85,26 +85,17 @@ func sameAnswer(a, b *wire.ImportAnswer) bool {
 	return a.Kind == b.Kind && a.Means == b.Means && slices.Equal(a.Works, b.Works) && slices.Equal(a.Off, b.Off)
 }
 
-// stopAtQuestions rejects a file with blocking questions. Projects without QuestionsStop accept it,
-// unless a default could give money away.
+// stopAtQuestions refuses a file with open questions where the project says so.
 func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
-	p := offers.ProjectOf(c, e.core.Catalog.View())
 	var open []string
 	for _, q := range r.Questions {
-		if q.Stops && (p.QuestionsStop || !e.core.IsLegacy(p) && hasCostlyDefault(&q, r)) {
+		if q.Stops {
 			open = append(open, q.ID)
 		}
 	}
-	if open != nil {
+	if open != nil && offers.ProjectOf(c, e.core.Catalog.View()).QuestionsStop {
 		r.Refused = append(r.Refused, "this project blocks imports with open questions: upload the file again with answers to "+strings.Join(open, ", "))
 	}
-}
-
-// hasCostlyDefault reports whether a blocking question is about an unknown limit or the type FIXED.
-// Files with the documented column "value" were written for Scrip, where FIXED is a fixed price.
-func hasCostlyDefault(q *wire.ImportQuestion, r *wire.ImportReport) bool {
-	documented := slices.ContainsFunc(r.Columns, func(c wire.ImportColumn) bool { return strings.EqualFold(c.Name, "value") })
-	return q.Kind == wire.QuestionLimit && q.Rows > 0 || q.Kind == wire.QuestionKind && !documented
 }
 
 // withQuestions gives the job what is open, once all nodes can read that. What was answered cannot be left out.

@@ -36,13 +36,15 @@ func TestAnAnswerSaysWhatCardsCanPayByIt(t *testing.T) {
 	}
 	r := w.dry("", file, "")
 	worth := w.question(r, wire.QuestionWorth)
-	w.hasAll(worth, "!Rubbelfeld")
+	w.hasAll(worth, "!Rubbelfeld", `"spendable":["500.00 USD","5.00 USD"]`, `"spendable":["0.00 USD"]`)
 	w.hasAll(r.Columns, `"example":"ja"`)
 	w.hasAll(r, `!"example":"1000"`)
 	w.question(r, wire.QuestionSecret)
 	r = w.dry("", file, worth.ID+"a")
+	w.hasAll(w.question(r, wire.QuestionState), `"spendable":["375.00 USD","3.75 USD"]`, `"spendable":["125.00 USD","1.25 USD"]`)
 	unit := w.question(r, wire.QuestionAmounts)
-	w.hasAll(w.question(w.dry("", file, worth.ID+"a-"+unit.ID+"a"), wire.QuestionState), `"money":"375.00 USD"`, `"money":"125.00 USD"`)
+	w.hasAll(unit.Answers[0], `"spendable":["500.00 USD"]`)
+	w.hasAll(w.question(w.dry("", file, worth.ID+"a-"+unit.ID+"a"), wire.QuestionState), `"spendable":["375.00 USD"]`, `"money":"375.00 USD"`, `"money":"125.00 USD"`)
 	w.hasAll(w.dry("", "Code,Discount,Sold\nA-1,5%,yes\nA-2,5%,no\n", ""), "!spendable")
 }
 

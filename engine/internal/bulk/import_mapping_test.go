@@ -103,12 +103,19 @@ func TestMappingIsSavedForTheSameHeader(t *testing.T) {
 	w.hasAll(tableOf(w.dryMapped("", stockCSV, "Card ID=code;Sold=auto")), "Card Unique Code=metadata", "Sold[yes]= open")
 }
 
-func TestCostlyDefaultsStopImportsInOlderProjects(t *testing.T) {
+func TestAmbiguousValuesStopImportsOnlyIfConfigured(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
-	w.hasAll(w.dry("", fixedCSV, ""), `!"refused":[]`)
-	w.hasAll(w.dry("", "code,discount,limit\nA-1,10%,n/a\n", ""), `!"refused":[]`)
-	w.hasAll(w.dry("", "code,discount_type,value\nA-1,FIXED,550\n", ""), `"refused":[]`)
+	files := map[string]string{wire.QuestionKind: fixedCSV, wire.QuestionLimit: "code,discount,limit\nA-1,10%,n/a\n"}
+	for _, stop := range []bool{false, true} {
+		w.stopAtOpenQuestions(stop)
+		for kind, file := range files {
+			r := w.dry("", file, "")
+			w.question(r, kind)
+			if rejected := len(r.Refused) > 0; rejected != stop {
+				t.Errorf("%s with questions_stop_imports=%t: refused = %q", kind, stop, r.Refused)
+			}
+		}
+	}
 }
 
 func TestOrderMappingSumsLinesAndReportsCreditNotes(t *testing.T) {

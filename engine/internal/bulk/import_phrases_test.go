@@ -112,6 +112,9 @@ func TestWhatStandsBetweenAndBelowTheCodes(t *testing.T) {
 	if r = w.drySaying(file, wire.ImportHints{Answers: answers, Fix: []string{"ALL5:nonsense=1"}}); len(r.Refused) != 1 {
 		t.Error(r.Refused)
 	}
+
+	const stock = "Kartennummer;Betrag;verkauft\n20994410381;25;ja\n20994410388;50;nein\n"
+	w.hasAll(w.dry("", stock, "").Questions, `"value":"0.25 USD"`, `"supposes":"25.00 USD"`, `"spendable":["50.00 USD"]`)
 }
 
 // Without this a name for the codes that is nearly that of the docs refuses a list after its last question, or a column that has money

@@ -1,0 +1,136 @@
+package jobs
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What an answer would mean in money is found out by reading the list with it. So the sum below an answer is the one that follows it.
+
+const (
+	// foreseenRowsMax is how many rows all these readings have together.
+	foreseenRowsMax = 40_000
+	// readingRowsMin is what a reading costs before its first row, in rows: its header and the form of its columns take most of a short list's time.
+	readingRowsMin = 2500
+)
+
+// foresight is the readings of one list.
+type foresight struct {
+	read func(answers []string) (*Studied, error)
+	left int64 // readings
+}
+
+// foresee gives the answers of a dry run their sums. asked is the request as it came.
+func (r *Runner) foresee(ctx context.Context, name string, asked Asked, seen headersSeen, found *Studied) error {
+	report := found.Report
+	if slices.ContainsFunc(report.Questions, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionDates }) {
+		return nil // rows are missing until their days can be told
+	}
+	f := foresight{left: foreseenRowsMax / max(report.Rows, readingRowsMin), read: func(answers []string) (*Studied, error) {
+		q := asked
+		q.Reading.Answers = strings.Join(answers, "-")
+		return r.study(ctx, name, &q, seen)
+	}}
+	given := strings.FieldsFunc(asked.Reading.Answers, func(c rune) bool { return c == '-' })
+	supposes := ""
+	for _, all := range [...][]wire.ImportQuestion{report.Questions, report.Answered} {
+		for i := range all {
+			q := &all[i]
+			if !makesCards(q) && (len(found.spendable) == 0 && supposes == "" || !changesCards(q)) {
+				continue
+			}
+			if err := f.about(q, given); err != nil {
+				return err
+			}
+			if len(q.Answers) > 0 && q.Answers[0].Spendable != nil {
+				q.Supposes = supposes
+			}
+			if card := onlyCard(q); card != nil && supposes == "" { // else the later questions would have no sums
+				given, supposes = append(given, q.ID+card.ID, card.Units[0].Answer), card.Units[0].Value
+			}
+		}
+	}
+	return nil
+}
+
+// onlyCard returns the one answer of an open question about worth by which a list has money on cards, if it leaves the unit open.
+func onlyCard(q *wire.ImportQuestion) *wire.ImportChoice {
+	cards := slices.DeleteFunc(slices.Clone(q.Answers), func(one wire.ImportChoice) bool { return one.Means != "gift_balance" })
+	if q.Kind != wire.QuestionWorth || q.Answer != "" || len(cards) != 1 || cards[0].Units == nil {
+		return nil
+	}
+	return &cards[0]
+}
+
+func makesCards(q *wire.ImportQuestion) bool {
+	return slices.ContainsFunc(q.Answers, func(one wire.ImportChoice) bool {
+		return slices.Contains([]string{"gift_balance", "voucher_type", wire.MeansCard, wire.MeansFull}, one.Means)
+	})
+}
+
+func changesCards(q *wire.ImportQuestion) bool {
+	return !slices.Contains([]string{wire.QuestionColumn, wire.QuestionCommon, wire.QuestionSecret, wire.QuestionLimit, wire.QuestionZero, wire.QuestionDates}, q.Kind)
+}
+
+// about gives all answers of a question a sum, or none: where they do not differ, or one cannot be told.
+func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
+	if f.left < int64(len(q.Answers)) {
+		return nil
+	}
+	others := slices.DeleteFunc(slices.Clone(given), func(one string) bool { return strings.HasPrefix(one, q.ID) })
+	sums, units, currency := make([][]string, len(q.Answers)), make([][]wire.ImportUnit, len(q.Answers)), ""
+	for i, one := range q.Answers {
+		var told bool
+		var err error
+		if sums[i], units[i], told, err = f.sums(append(slices.Clip(others), q.ID+one.ID)); !told || err != nil {
+			return err
+		}
+		if sums[i] != nil {
+			_, currency, _ = strings.Cut(sums[i][0], " ")
+		}
+	}
+	for i := range sums {
+		if sums[i] == nil {
+			sums[i] = []string{wire.Money(0, currency)}
+		}
+	}
+	if slices.ContainsFunc(sums, func(one []string) bool { return !slices.Equal(one, sums[0]) }) {
+		for i := range sums {
+			q.Answers[i].Spendable, q.Answers[i].Units = sums[i], units[i]
+		}
+	}
+	return nil
+}
+
+// sums returns what the cards can pay by some answers, for each unit of money while that is open; nil for no cards.
+func (f *foresight) sums(answers []string) (sums []string, units []wire.ImportUnit, told bool, err error) {
+	if f.left--; f.left < 0 {
+		return nil, nil, false, nil
+	}
+	found, err := f.read(answers)
+	if err != nil || len(found.spendable) > 1 {
+		return nil, nil, false, err
+	}
+	open := found.Report.Questions
+	if slices.ContainsFunc(open, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionDates }) {
+		return nil, nil, false, nil
+	}
+	unit := slices.IndexFunc(open, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionAmounts })
+	if unit < 0 || found.spendable == nil {
+		return found.spendable, nil, true, nil
+	}
+	for _, one := range open[unit].Answers {
+		more, _, told, err := f.sums(append(slices.Clip(answers), open[unit].ID+one.ID))
+		if !told || err != nil {
+			return nil, nil, false, err
+		}
+		sums, units = append(sums, more...), append(units, wire.ImportUnit{Answer: open[unit].ID + one.ID, Value: one.Value})
+	}
+	if sums = slices.Compact(sums); len(sums) != len(units) {
+		units = nil
+	}
+	return sums, units, true, nil
+}
