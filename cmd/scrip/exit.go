@@ -20,8 +20,9 @@ const (
 	codeUnavailable = 7
 )
 
-const exitCodesHelp = "Exit codes: 0 success, 1 failure, 2 invalid usage, 3 declined by the rules, 4 not " +
-	"found, 5 not authorized, 6 unknown outcome (retry with the same idempotency key), 7 server unavailable."
+// exitCodesHelp uses the names recorded in compat. Only the text in parentheses may change.
+const exitCodesHelp = "Exit codes: 0 done, 1 not done (failed), 2 wrong usage, 3 refused by the rules, 4 not found, " +
+	"5 not allowed (unauthorized), 6 unknown (retry with the same idempotency key), 7 unavailable."
 
 // usageError is a mistake in how scrip was called.
 type usageError struct{ err error }

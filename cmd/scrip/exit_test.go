@@ -134,7 +134,7 @@ func TestCapacityWithoutRedemptions(t *testing.T) {
 
 // Without this --help ends like an error, and packagers' scripts fail.
 func TestHelpAndVersion(t *testing.T) {
-	if r := call(t, "--help"); r.code != 0 || !strings.Contains(r.out, "6 unknown outcome (retry with the same idempotency") {
+	if r := call(t, "--help"); r.code != 0 || !strings.Contains(strings.Join(strings.Fields(r.out), " "), "6 unknown (retry with the same idempotency key)") {
 		t.Errorf("%v", r)
 	}
 	if r := call(t, "import", "--help"); r.code != 0 || !strings.Contains(r.out, "--dry-run") || !strings.Contains(r.out, "scrip import undo --help") {
