@@ -82,10 +82,20 @@ func (k *Keeper) putFile(ctx context.Context, name string, file *File) error {
 
 func (k *Keeper) putErasures(ctx context.Context) error {
 	list, err := k.cfg.Erasures()
-	if err != nil || list == nil {
+	if err != nil {
 		return err
 	}
-	return putBytes(ctx, k.cfg.Store, erasuresName, list)
+	if list != nil {
+		k.pendingErasures = list
+	}
+	if k.pendingErasures == nil {
+		return nil
+	}
+	if err := putBytes(ctx, k.cfg.Store, erasuresName, k.pendingErasures); err != nil {
+		return err
+	}
+	k.pendingErasures = nil
+	return nil
 }
 
 // putTimeout bounds how long one small object may take: the next attempt finds another connection.

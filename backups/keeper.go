@@ -103,6 +103,9 @@ type Keeper struct {
 	quiet  int64             // ms in which nothing has happened that need no segment
 	logged int64             // bytes of log since the newest base
 
+	// pendingErasures holds the list until it is uploaded: Config.Erasures returns each version once.
+	pendingErasures []byte
+
 	writing *base // on its way, nil for none
 	pause   int64 // no base before this moment
 	mends   bool  // a base is due before its time, until it is whole
