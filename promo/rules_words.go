@@ -91,7 +91,7 @@ func (c *condition) foundCustomer(q *RuleRequest) string {
 	case customerHolds, customerSegment:
 		if v := c.aboutCustomer(q); v == isOpen {
 			return notKnown
-		} else if (v == isMet) == c.except {
+		} else if (v == isMet) != c.except {
 			return "true"
 		}
 		return "false"
@@ -236,7 +236,14 @@ func (t *dateTest) words() string {
 		}
 		return text
 	}
-	text := strings.TrimSpace(strings.TrimPrefix(operatorWords[t.operator], "is"))
+	op := t.operator
+	switch { // readDateTest reverses the operator for future dates
+	case t.days < 0 && op == opMore:
+		op = opLess
+	case t.days < 0 && op == opLess:
+		op = opMore
+	}
+	text := strings.TrimSpace(strings.TrimPrefix(operatorWords[op], "is"))
 	if t.days < 0 {
 		return strings.TrimSpace(text + " " + strconv.Itoa(-t.days) + " days ahead")
 	}
