@@ -113,12 +113,18 @@ func (s *server) redeem(ctx context.Context, queue, receiver string) error {
 			return err
 		}
 	}
-	_, err = cl.CreateVoucher(ctx, code, &wire.VoucherCreate{Type: wire.VoucherDiscount, Discount: &wire.Discount{Type: wire.DiscountPercent, PercentOff: wire.Some(wire.Percent(10))}})
+	_, err = cl.CreateVoucher(ctx, code, demoVoucher())
 	if err != nil {
 		return err
 	}
 	_, err = cl.RedeemCode(ctx, code, "ann", &wire.Order{SourceID: "order-1", Amount: wire.Some[int64](12000)})
 	return err
+}
+
+// demoVoucher gives 10% off. wire.Percent counts hundredths of a percent.
+func demoVoucher() *wire.VoucherCreate {
+	discount := &wire.Discount{Type: wire.DiscountPercent, PercentOff: wire.Some(wire.Percent(10_00))}
+	return &wire.VoucherCreate{Type: wire.VoucherDiscount, Discount: discount}
 }
 
 // show prints what arrives. When the redemption is at both, it says what to try next.

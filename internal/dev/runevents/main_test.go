@@ -5,6 +5,7 @@ package main
 import (
 	"bufio"
 	"context"
+	"encoding/json"
 	"io"
 	"strings"
 	"testing"
@@ -35,5 +36,13 @@ func TestRunEvents(t *testing.T) {
 		if !strings.Contains(said.String(), at) {
 			t.Errorf("no line begins with %q:\n%s", at, said.String())
 		}
+	}
+}
+
+func TestDemoVoucherGivesTenPercent(t *testing.T) {
+	t.Parallel()
+	got, err := json.Marshal(demoVoucher().Discount.PercentOff.Value)
+	if err != nil || string(got) != "10" {
+		t.Errorf("percent_off = %s, %v; want 10", got, err)
 	}
 }
