@@ -81,17 +81,17 @@ func (e *Bulk) roomToChange(codes int64) string {
 		left += max(0, m.Budget-m.Logical)
 	}
 	if need := codes * shard.ChangeBytes; need > left {
-		return fmt.Sprintf("Updating %d codes needs %s more memory for a day, but only %s is available. %s", codes, mebibytes(need), mebibytes(left), messages.IncreaseMemory)
+		return fmt.Sprintf("Updating %d codes needs %s more memory until the changes are archived, but only %s is available. %s", codes, mebibytes(need), mebibytes(left), messages.IncreaseMemory)
 	}
 	return ""
 }
 
 // waitsForRoom is why a job that deletes codes stands still. It is let in whatever the memory holds, and goes on by
 // itself: who wants a wrong list gone can do nothing better.
-const waitsForRoom = "The memory is full. Deletion resumes when records older than a day are archived; until then the remaining codes are valid unless you disable their campaign. " + messages.IncreaseMemory
+const waitsForRoom = "The memory is full. Deletion resumes when older records are archived; until then the remaining codes are valid unless you disable their campaign. " + messages.IncreaseMemory
 
 // withdrawnUntilRoom is waitsForRoom where the codes are out of use meanwhile.
-const withdrawnUntilRoom = "The memory is full. The remaining codes are already declined, and will be deleted when records older than a day are archived. " + messages.IncreaseMemory
+const withdrawnUntilRoom = "The memory is full. The remaining codes are already declined, and will be deleted when older records are archived. " + messages.IncreaseMemory
 
 // waitForRoom returns why a job that deletes codes stands still.
 func waitForRoom(c *core.Call, job *catalog.Job) error {
