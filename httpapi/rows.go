@@ -36,7 +36,7 @@ func (x *exchange) rowsOrTrial(kind string, format engine.ImportFormat) error {
 	}
 	var report *wire.ImportReport
 	err := x.takeFile(func(file io.Reader) (err error) {
-		report, err = x.server.engine.TryRows(x.ctx, x.call, kind, format, file)
+		report, err = x.server.engine.TryRows(x.server.base, x.call, kind, format, file)
 		return err
 	})
 	if err != nil {
