@@ -64,8 +64,7 @@ func (q *query) addFilter(p *engine.Page, object map[string]any) {
 
 // addCondition adds what one parameter says.
 func (q *query) addCondition(object map[string]any, name, value string) {
-	path := strings.TrimPrefix(strings.TrimPrefix(strings.TrimSuffix(name, "]"), "["), "filters")
-	parts := strings.Split(strings.TrimLeft(path, "]["), "][")
+	parts := filterPath(name)
 	switch {
 	case len(parts) == 1 && parts[0] == "junction":
 		object["junction"] = value
@@ -82,4 +81,10 @@ func (q *query) addCondition(object map[string]any, name, value string) {
 		object[parts[0]] = of
 	}
 	of.Conditions[parts[2]] = append(of.Conditions[parts[2]], value)
+}
+
+// filterPath splits the name of a filter parameter into its segments. The first is the field.
+func filterPath(name string) []string {
+	path := strings.TrimPrefix(strings.TrimPrefix(strings.TrimSuffix(name, "]"), "["), "filters")
+	return strings.Split(strings.TrimLeft(path, "]["), "][")
 }

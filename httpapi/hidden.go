@@ -31,7 +31,7 @@ func (x *exchange) guessable() error {
 	}
 	args, refused := x.http.QueryArgs(), ""
 	for name, value := range args.All() {
-		isOrderNumber := x.route.name == "orders.list" && strings.HasPrefix(string(name), "filters[source_id]") // the list shows those
+		isOrderNumber := x.route.name == "orders.list" && filterPath(string(name))[0] == "source_id" // the list shows those
 		if !isOrderNumber && !x.hidden.mayAskFor(string(name), string(value)) {
 			refused = string(name)
 		}
@@ -70,11 +70,10 @@ func (h hides) mayAskFor(name, value string) bool {
 	if name == "order" {
 		return !(h.codes && strings.Contains(value, "code")) && !(h.customers && strings.Contains(value, "customer"))
 	}
-	field, isFilter := strings.CutPrefix(name, "filters")
-	if !isFilter {
+	if !isFilter(name) || strings.HasPrefix(name, "updated_at[") {
 		return true
 	}
-	if field == "" { // as JSON
+	if name == "filters" { // as JSON
 		var fields map[string]json.RawMessage
 		if json.Unmarshal([]byte(value), &fields) != nil {
 			return true // the engine says what is wrong
@@ -86,8 +85,7 @@ func (h hides) mayAskFor(name, value string) bool {
 		}
 		return true
 	}
-	field, _, _ = strings.Cut(strings.TrimPrefix(field, "["), "]")
-	return h.mayFilter(field)
+	return h.mayFilter(filterPath(name)[0])
 }
 
 func (h hides) mayFilter(field string) bool {

@@ -242,6 +242,10 @@ func TestFiltersTellNothingHidden(t *testing.T) {
 		f(h, "filters[metadata.deliver_to][conditions][$contains]", "S", false)
 	}
 	f(all, "filters[voucher][conditions][$contains]", "S", false) // the whole object has its code
+	f(codes, "[filters][code][conditions][$starts_with]", "S", false)
+	f(codes, "[filters][status][conditions][$is]", "PAID", true)
+	f(codes, "updated_at[after]", "2026-01-01", true)
+	f(customers, "filters[][customer.email][conditions][$starts_with]", "a", false)
 	f(codes, "filters[voucher_code][conditions][$starts_with]", "S", false)
 	f(customers, "filters[voucher_code][conditions][$starts_with]", "S", true)
 	f(customers, "filters[customer.email][conditions][$starts_with]", "a", false)
