@@ -120,7 +120,8 @@ func (c *publishCmd) publish(a *app, cl *client.Client, to io.Writer) (r publish
 		all.Wait()
 		for i := range some {
 			switch {
-			case errs[i] != nil && client.KeyOf(errs[i]) == "" || client.KeyOf(errs[i]) == wire.KeyNoVoucherSuitableForPublishing:
+			case client.IsUnknown(errs[i]), client.IsUnavailable(errs[i]), client.IsDenied(errs[i]),
+				client.Is(errs[i], wire.KeyNoVoucherSuitableForPublishing):
 				return r, errs[i] // the next one would meet it too
 			case errs[i] != nil:
 				if r.Failed++; r.Failed <= publishFailuresShown {

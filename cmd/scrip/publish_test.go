@@ -58,3 +58,12 @@ func TestPublishedCodesForASpreadsheet(t *testing.T) {
 	f("customer,code\nann,-2+3\n")
 	f("\ufeffcustomer,code\nann,'-2+3\n", "--for", "spreadsheet")
 }
+
+func TestPublishStopsOnErrorsThatAffectEveryCustomer(t *testing.T) {
+	for key, want := range map[string]int{wire.KeyNoVoucherSuitableForPublishing: codeRefused, wire.KeyForbidden: codeNotAllowed, wire.KeyNotFound: codeNotDone} {
+		server := newFake(t, map[string]reply{"POST /v1/publications": refusal(key)})
+		if r := call(t, server.connected(t, "publish", "ann", "--campaign", "x")...); r.code != want {
+			t.Errorf("%s: %+v, want exit code %d", key, r, want)
+		}
+	}
+}
