@@ -188,7 +188,10 @@ func (e *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.
 		return nil, err
 	}
 	_, l, err := e.offers.FindCode(ctx, c, given.VouchersID[0])
-	return &l.View, err
+	if err != nil {
+		return nil, err
+	}
+	return &l.View, nil
 }
 
 // takeRewardsBack ends what a redemption gave that was rolled back.
