@@ -276,3 +276,10 @@ func TestADemoShowsMails(t *testing.T) {
 	f(w.as(auditor), "")
 	w.OK(w.people.DeleteMail(w.ctx, w.as(owner), func() string { l, _ := w.people.Mails(w.ctx, w.Call); return l.Data[0].ID }()))
 }
+
+func TestFullResetQueueRejectsUnknownAddresses(t *testing.T) {
+	w := newCrew(t, new(post).config)
+	full := &People{core: w.people.core, signIns: w.people.signIns} // a nil queue is always full
+	full.mailQueue.shown = true
+	w.Wants(full.ResetStaffPassword(w.ctx, core.Call{}, w.from, &wire.StaffReset{Email: "nobody@shop.example"}), wire.KeyTooManyRequests)
+}

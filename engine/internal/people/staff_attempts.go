@@ -2,6 +2,7 @@ package people
 
 import (
 	"context"
+	"math"
 	"net/netip"
 	"sync"
 	"time"
@@ -133,12 +134,19 @@ func (g *signInGuard) add(who tried) {
 	now := g.now()
 	n, ok := g.counts[who]
 	if !ok && len(g.counts) >= triesMax {
+		// If every entry is locked out, evict the lockout that expires first.
+		var evict tried
+		oldest := int64(math.MaxInt64)
 		for old, m := range g.counts { // a map begins anywhere
 			if now-m.since >= triesWithin.Milliseconds() || m.wrong < wrongPasswordsMax {
-				delete(g.counts, old)
+				evict = old
 				break
 			}
+			if m.since < oldest {
+				evict, oldest = old, m.since
+			}
 		}
+		delete(g.counts, evict)
 	}
 	if now-n.since >= triesWithin.Milliseconds() {
 		n = triedCount{since: now}

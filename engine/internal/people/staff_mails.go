@@ -65,11 +65,12 @@ func (e *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor
 	if err := e.mayMailTo(&c, email, &from); err != nil {
 		return err
 	}
-	d, ok := e.staffByEmail(&c, email)
-	if !ok || e.renderMember(d).State != wire.StaffActive {
-		return nil
+	// Every request is queued, so that a full queue does not reveal membership.
+	m := &lateMail{c: c}
+	if d, ok := e.staffByEmail(&c, email); ok && e.renderMember(d).State == wire.StaffActive {
+		m.member = d.Ordinal
 	}
-	if !e.mailLater(&lateMail{c: c, member: d.Ordinal}) {
+	if !e.mailLater(m) {
 		return tooManyFor(&c, 1000, "Too many password reset requests; try again shortly")
 	}
 	return nil
@@ -92,6 +93,9 @@ func (e *People) sendLateMails(ctx context.Context) {
 				if err := e.SendMail(ctx, &r.c, r.mail); err != nil {
 					e.core.WarnSeldom("mails-late", "failed to issue a code to a customer", "error", err)
 				}
+				continue
+			}
+			if r.member == 0 {
 				continue
 			}
 			d := e.core.Catalog.View().Document(r.member)
