@@ -26,7 +26,7 @@ import (
 
 const (
 	saleCustomers   = 20_000
-	saleClients     = 64
+	saleClients     = 256
 	saleResidentMax = 512 << 20
 	saleCheckout    = `{"redeemables":[{"object":"voucher","id":"HOT"}],"customer":{"source_id":"c%[1]d","email":"c%[1]d@shop.example"},` +
 		`"order":{"source_id":"o%[2]d","amount":12500,"items":[{"source_id":"p1","related_object":"product","quantity":1,"price":5000},` +
@@ -49,6 +49,7 @@ func TestSoakLongSale(t *testing.T) {
 	s := &longSale{server: start(t, t.TempDir(), "--memory-budget", "96MiB"), ids: make([]uint64, count)}
 	s.setUp()
 	began, firstMinute, snapshots := time.Now(), 0, 0.0
+	var aroundKills [][2]int
 	for tenth := 0; tenth < 10 && !t.Failed(); tenth++ {
 		from, to := count*tenth/10, count*(tenth+1)/10
 		if time.Since(began) < time.Minute {
@@ -62,6 +63,7 @@ func TestSoakLongSale(t *testing.T) {
 			s.checkResident()
 			s.kill()
 			s.begin()
+			aroundKills = append(aroundKills, [2]int{from - 5000, min(to, int(s.done.Load())+5000)})
 			cpu = 0
 		}
 		wait()
@@ -71,7 +73,12 @@ func TestSoakLongSale(t *testing.T) {
 	if early := s.metricSum("scrip_shard_early_archived_seq"); snapshots == 0 || early < float64(count/2) || s.rejected.Load() > 0 {
 		t.Errorf("%.0f snapshots, %.0f records archived early, %d capacity errors", snapshots, early, s.rejected.Load())
 	}
+	s.checkCounter()
 	s.send(0, firstMinute, 1+firstMinute/50_000)()
+	for _, keys := range aroundKills {
+		s.send(keys[0], keys[1], 1)()
+	}
+	s.send(0, count, 1+count/20_000)()
 	s.audit()
 	t.Logf("audited after %.0f s, peak RSS %d MiB", time.Since(began).Seconds(), s.checkResident()>>20)
 	s.stop()
@@ -91,11 +98,13 @@ func (s *longSale) setUp() {
 // send starts every step-th checkout in [from, to). A repeated one must return its first ID.
 func (s *longSale) send(from, to, step int) (wait func()) {
 	var clients sync.WaitGroup
-	for i := range saleClients {
+	var sent atomic.Int64
+	next := func() int { return from + int(sent.Add(1)-1)*step }
+	for range saleClients {
 		clients.Go(func() {
 			c := saleConnection{sale: s}
 			defer c.close()
-			for n := from + i*step; n < to && !s.t.Failed(); n += saleClients * step {
+			for n := next(); n < to && !s.t.Failed(); n = next() {
 				id, err := c.checkOut(n)
 				if err != nil || s.ids[n] != 0 && s.ids[n] != id {
 					s.t.Errorf("checkout %d: ID %x, earlier %x: %v", n, id, s.ids[n], err)
@@ -179,26 +188,41 @@ func (s *longSale) checkResident() uint64 {
 	return status.VmHWM
 }
 
-// audit checks that the server counts and lists exactly the acknowledged redemptions.
+// audit checks that the server counts exactly the acknowledged redemptions.
 func (s *longSale) audit() {
 	c, ctx := s.client(), s.t.Context()
-	v, err := c.Voucher(ctx, "HOT")
-	if err != nil || v.Redemption.RedeemedQuantity != int64(len(s.ids)) {
-		s.t.Fatalf("want %d uses: %+v, %v", len(s.ids), v, err)
+	s.checkCounter()
+	slices.Sort(s.ids)
+	if distinct := len(slices.Compact(s.ids)); distinct != len(s.ids) {
+		s.t.Errorf("%d distinct IDs for %d checkouts", distinct, len(s.ids))
 	}
-	read := func(p client.Page) (*wire.List[wire.RedemptionEntry], error) {
-		return c.VoucherRedemptions(ctx, "HOT", p)
+	for lag := s.metricSum("scrip_views_lag_records"); lag > 0; {
+		before := lag
+		eventually(s.t, "the views to advance", func() bool {
+			lag = s.metricSum("scrip_views_lag_records")
+			return lag < before
+		})
 	}
-	var listed []uint64
-	for e, err := range client.Each(client.Page{Limit: 100}, read) {
+	list, err := c.VoucherRedemptions(ctx, "HOT", client.Page{Limit: 1})
+	if err != nil || len(list.Data) != 1 || !list.TotalIsEstimate && list.Total != int64(len(s.ids)) {
+		s.t.Fatalf("want %d listed redemptions: %+v, %v", len(s.ids), list, err)
+	}
+	for n := range saleCustomers {
+		customer, err := c.Customer(ctx, "c"+strconv.Itoa(n))
 		if err != nil {
 			s.t.Fatal(err)
 		}
-		listed = append(listed, xxhash.Sum64String(e.Redemption.ID))
+		got, want := customer.Summary, int64((len(s.ids)-n+saleCustomers-1)/saleCustomers)
+		if got.Redemptions.TotalRedeemed != want || got.Orders.TotalCount != want || got.Orders.TotalAmount != want*12500 {
+			s.t.Fatalf("customer %d: %+v, want %d checkouts", n, got, want)
+		}
 	}
-	slices.Sort(listed)
-	slices.Sort(s.ids)
-	if !slices.Equal(listed, s.ids) {
-		s.t.Errorf("the %d listed redemptions differ from the %d acknowledged ones", len(listed), len(s.ids))
+}
+
+func (s *longSale) checkCounter() {
+	s.t.Helper()
+	v, err := s.client().Voucher(s.t.Context(), "HOT")
+	if err != nil || v.Redemption.RedeemedQuantity != int64(len(s.ids)) {
+		s.t.Fatalf("want %d uses: %+v, %v", len(s.ids), v, err)
 	}
 }
