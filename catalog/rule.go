@@ -82,6 +82,14 @@ type UnassignRule struct {
 	Project    uint32 `json:"project"`
 	Campaign   uint32 `json:"campaign"`
 	Assignment string `json:"assignment"`
+	// Rule selects one of the assignments that share an ID because one command created them.
+	// Zero selects them all.
+	Rule uint32 `json:"rule,omitempty" since:"4"`
+}
+
+// Removes reports whether the command removes a from its campaign.
+func (b *UnassignRule) Removes(a RuleAssignment) bool {
+	return a.ID == b.Assignment && (b.Rule == 0 || a.Rule == b.Rule)
 }
 
 func (*CreateRule) kind() Kind   { return KindCreateRule }
@@ -267,7 +275,7 @@ func (b *UnassignRule) apply(x *txn) Reply {
 	}
 	var left []RuleAssignment
 	for _, a := range old.Rules {
-		if a.ID != b.Assignment {
+		if !b.Removes(a) {
 			left = append(left, a)
 		}
 	}

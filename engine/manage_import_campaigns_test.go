@@ -164,6 +164,12 @@ func TestAProgramComesWithItsRules(t *testing.T) {
 	if n := other.campaignNamed("club").ValidationAssignment.Total; n != 2 {
 		t.Errorf("it follows %d rules", n)
 	}
+	assigned, err := other.offers.RuleAssignments(ctx, other.c, AssignmentQuery{Related: other.campaignNamed("club").ID, Page: Page{Limit: 10}})
+	other.ok(err)
+	other.ok(other.offers.UnassignValidationRule(ctx, other.c, assigned.Data[0].RuleID, assigned.Data[0].ID))
+	if n := other.campaignNamed("club").ValidationAssignment.Total; n != 1 {
+		t.Errorf("%d rules remain after unassigning one of two", n)
+	}
 	rules, err := other.loyalty.EarningRules(ctx, other.c, "club", Page{Limit: 10, Order: "created_at"})
 	other.ok(err)
 	if len(rules.Data) != 2 {

@@ -79,7 +79,7 @@ func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 	case *catalog.UnassignRule:
 		if old := v.Campaign(b.Campaign); old != nil {
 			now := *old
-			now.Rules = slices.DeleteFunc(slices.Clone(old.Rules), func(a catalog.RuleAssignment) bool { return a.ID == b.Assignment })
+			now.Rules = slices.DeleteFunc(slices.Clone(old.Rules), b.Removes)
 			return mayGive(c, campaignGives(v, old), campaignGives(v, &now))
 		}
 	case *catalog.UpdateRule:

@@ -64,7 +64,7 @@ func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body ca
 	case *catalog.UnassignRule:
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
 			now := *old
-			now.Rules = slices.DeleteFunc(slices.Clone(old.Rules), func(a catalog.RuleAssignment) bool { return a.ID == b.Assignment })
+			now.Rules = slices.DeleteFunc(slices.Clone(old.Rules), b.Removes)
 			return &now
 		})
 	case *catalog.UpdateRule:

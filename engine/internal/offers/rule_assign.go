@@ -147,12 +147,19 @@ func (e *Offers) UnassignValidationRule(ctx context.Context, c core.Call, id, as
 	if d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTerms, assignment); ok {
 		return e.unassignCode(ctx, &c, rule, d)
 	}
-	found, ok := e.core.Catalog.View().Assignment(rule.Ordinal, assignment)
+	v := e.core.Catalog.View()
+	found, ok := v.Assignment(rule.Ordinal, assignment)
 	if !ok {
 		return core.Missing(&c, "validation rules assignment", assignment)
 	}
+	cmd := &catalog.UnassignRule{Project: rule.Project, Campaign: found.Campaign, Assignment: found.ID}
+	for _, other := range v.Campaign(found.Campaign).Rules {
+		if other.ID == found.ID && other.Rule != found.Rule {
+			cmd.Rule = found.Rule // needs format 4, so it is set only for a shared ID
+		}
+	}
 	said := struct{ Rule, Unassign string }{id, assignment}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpRule, said, &catalog.UnassignRule{Project: rule.Project, Campaign: found.Campaign, Assignment: found.ID})
+	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpRule, said, cmd)
 	if core.IsKey(err, wire.KeyResourceNotFound) {
 		return core.Missing(&c, "validation rules assignment", assignment)
 	}
