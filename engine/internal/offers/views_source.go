@@ -1,27 +1,23 @@
 package offers
 
-import "github.com/scrip-engine/scrip/engine/internal/node"
+import "errors"
+
+var errScanStopped = errors.New("scan stopped")
 
 // ScanArchive visits the archived records from seq on, until visit returns false. Together with
 // the shard's AppendEncoded, it lets the views read the journal without allocating per record.
 func (w *WholeJournal) ScanArchive(seq uint64, visit func(encoded []byte) bool) {
-	if err := w.scanArchive(seq, visit); err != nil {
+	archived, _ := w.Archived()
+	err := w.G.CompleteHistory()
+	if err == nil {
+		err = w.G.History.Scan(seq-1, archived, func(encoded []byte) error {
+			if !visit(encoded) {
+				return errScanStopped
+			}
+			return nil
+		})
+	}
+	if err != nil && !errors.Is(err, errScanStopped) {
 		w.Log.Error("cannot read the archive for the views", "shard", w.G.Index, "seq", seq, "error", err)
 	}
-}
-
-func (w *WholeJournal) scanArchive(seq uint64, visit func(encoded []byte) bool) error {
-	archived, _ := w.Archived()
-	archive, err := node.Past(w.G)
-	if err != nil {
-		return err
-	}
-	var encoded []byte
-	for ; seq <= archived; seq++ {
-		encoded, err = archive.Record(encoded[:0], seq)
-		if err != nil || !visit(encoded) {
-			return err
-		}
-	}
-	return nil
 }
