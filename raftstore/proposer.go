@@ -64,6 +64,7 @@ type proposer[R any] struct {
 	queue       []*batch[R]
 	queuedCount int
 	queuedBytes int
+	lastSize    int // commands in the previous batch, to presize the next
 	lastStamp   int64
 	supported   uint32
 	retry       *time.Timer   // proposes TermStart again
@@ -156,6 +157,7 @@ func (p *proposer[R]) joinLocked(ctx context.Context, cmd []byte) (*batch[R], in
 	}
 	if b == nil || b.kind != entryCommands || b.tell != nil || len(b.commands) >= p.cfg.MaxBatchCommands || b.bytes+size > p.cfg.MaxBatchBytes {
 		b = newBatch[R](entryCommands)
+		b.commands = make([][]byte, 0, p.lastSize)
 		b.queuedAt = time.Now()
 		p.queue = append(p.queue, b)
 	}
@@ -217,6 +219,7 @@ func (p *proposer[R]) popLocked() *batch[R] {
 	p.queue = p.queue[:n]
 	p.queuedCount -= b.live
 	p.queuedBytes -= b.bytes
+	p.lastSize = len(b.commands)
 	b.closeLocked()
 	return b
 }

@@ -67,6 +67,9 @@ func (p *proposer[R]) submit(ctx context.Context, cmd []byte, to Waiter[R]) erro
 		a.stops = append(a.stops, context.AfterFunc(ctx, func() { p.expire(ctx, b) }))
 	}
 	a.notifiers = &p.notifiers
+	if a.all == nil {
+		a.all = make([]waiting[R], 0, cap(b.commands))
+	}
 	a.all = append(a.all, waiting[R]{slot, ctx, to})
 	inline := p.startSubmittedLocked()
 	p.mu.Unlock()
