@@ -53,6 +53,7 @@ type Shard struct {
 	nextEnd                                                            atomic.Int64                // of points, see NextEnd
 	newest                                                             [newestPlaces]atomic.Uint64 // see table_newest.go
 	paid                                                               atomic.Pointer[paidTable]   // see table_paid.go
+	written                                                            atomic.Pointer[paidTable]   // the same for order records; Apply does not read it
 	cancelled                                                          cancelledPlaces
 	entries                                                            atomic.Uint64 // begun and ended, counted both: odd within one
 	whole                                                              sync.RWMutex  // held by Apply within an entry, see BetweenEntries
@@ -168,6 +169,7 @@ func (s *Shard) reset() {
 	s.nextEnd.Store(AlwaysUntil)
 	clear(s.newest[:])
 	s.paid.Store(new(paidTable)) // whose pages nobody touches before they are used
+	s.written.Store(nil)
 	s.cancelled.reset()
 }
 

@@ -41,6 +41,7 @@ func (s *Shard) raiseNewest(place, seq uint64) {
 func (s *Shard) indexRecent(rec *Record) {
 	s.notePaid(rec)
 	if rec.Kind == KindSale {
+		s.noteWritten(rec)
 		s.raiseNewest(orderPlace(rec.Project, rec.OrderName()), rec.Seq)
 		if before := rec.Before().Customer; before != (coupon.ID{}) {
 			s.raiseNewest(newestPlace(before), rec.Seq)
@@ -102,7 +103,8 @@ func orderPlace(project uint32, name []byte) uint64 {
 
 // Written returns a record that is at least as new as what the shop said of an order last; 0 for none in memory.
 func (s *Shard) Written(project uint32, name []byte) (seq uint64) {
-	return s.newest[orderPlace(project, name)].Load()
+	// Not s.newest, which customers share: each false positive makes a checkout wait for the views.
+	return s.written.Load().find(project, name)
 }
 
 // saleStands reports whether an order is what it was at a record. Nobody but its proposer knows
@@ -122,5 +124,5 @@ func (s *Shard) saidStands(seen uint64, project uint32, details []byte) bool {
 
 // orderStands reports whether the shop has said nothing of an order since a record.
 func (s *Shard) orderStands(seen uint64, project uint32, name []byte) bool {
-	return seen >= s.journal.archived && s.Written(project, name) <= seen
+	return seen >= s.journal.archived && s.newest[orderPlace(project, name)].Load() <= seen
 }

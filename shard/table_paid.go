@@ -44,11 +44,22 @@ func (s *Shard) notePaid(rec *Record) {
 		return
 	}
 	number := DetailOf(rec.Details, TagOrderSource)
-	if len(number) == 0 {
-		return
+	if len(number) > 0 {
+		s.paid.Load().note(rec, number)
 	}
+}
+
+// noteWritten indexes an order record for Written. The table is allocated on first use.
+func (s *Shard) noteWritten(rec *Record) {
+	if s.written.Load() == nil {
+		s.written.CompareAndSwap(nil, new(paidTable))
+	}
+	s.written.Load().note(rec, rec.OrderName())
+}
+
+func (t *paidTable) note(rec *Record, number []byte) {
 	at, mark := paidPlace(rec.Project, number)
-	b, oldest := &s.paid.Load()[at], 0
+	b, oldest := &t[at], 0
 	for i := range b {
 		one := b[i].Load()
 		if one != 0 && one&paidMark == mark {
@@ -67,8 +78,16 @@ func (s *Shard) notePaid(rec *Record) {
 // Paid returns a record that is at least as new as the newest redemption on an order of the shop; 0 for
 // none that was in memory since the start.
 func (s *Shard) Paid(project uint32, number []byte) (seq uint64) {
+	return s.paid.Load().find(project, number)
+}
+
+// find returns an upper bound on the sequence of the order's latest record. A nil table is empty.
+func (t *paidTable) find(project uint32, number []byte) (seq uint64) {
+	if t == nil {
+		return 0
+	}
 	at, mark := paidPlace(project, number)
-	b, oldest := &s.paid.Load()[at], ^uint64(0)
+	b, oldest := &t[at], ^uint64(0)
 	for i := range b {
 		one := b[i].Load()
 		if one != 0 && one&paidMark == mark {
