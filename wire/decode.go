@@ -165,7 +165,7 @@ func (g *generic) value(v reflect.Value, how rules) *FieldError {
 }
 
 func (g *generic) null() *FieldError {
-	if g.r.d.Null() != nil {
+	if g.r.d.Skip() != nil {
 		return syntaxErr()
 	}
 	return nil
@@ -178,11 +178,11 @@ func (g *generic) copied(into any) *FieldError {
 		}
 		return nil
 	}
-	text, err := g.r.d.Str()
+	text, err := g.r.d.StrBytes()
 	if err != nil {
 		return syntaxErr()
 	}
-	if at, err := ParseTime(text); err == nil {
+	if at, err := ParseTime(string(text)); err == nil {
 		*into.(*Opt[Time]) = Some(at)
 	}
 	return nil

@@ -28,7 +28,7 @@ func (f fieldNames) index(key []byte) int {
 // twice ends the walk (W5).
 type fields struct {
 	r        *reader
-	it       jx.ObjIter
+	it       iterator
 	names    fieldNames
 	keepNull uint64 // bit i: names[i] is reported when null
 	seen     uint64
@@ -52,11 +52,7 @@ func (r *reader) object(names fieldNames) fields {
 		f.err = r.wrongType("an object", got)
 		return f
 	}
-	it, err := r.d.ObjIter()
-	if err != nil {
-		f.err = syntaxErr()
-	}
-	f.it = it
+	f.it = r.d.iterate()
 	return f
 }
 
@@ -67,7 +63,7 @@ func (f *fields) next() bool {
 		return false
 	}
 	for f.it.Next() {
-		i := f.names.index(f.it.Key())
+		i := f.names.index(f.it.key)
 		if i < 0 {
 			if f.err = f.unknown(); f.err != nil {
 				return false
@@ -81,7 +77,7 @@ func (f *fields) next() bool {
 		f.seen |= 1 << i
 		if f.r.d.Next() == jx.Null && f.keepNull&(1<<i) == 0 {
 			f.null |= 1 << i
-			if f.r.d.Null() != nil {
+			if f.r.d.Skip() != nil {
 				f.err = under(f.names[i], syntaxErr())
 				return false
 			}
@@ -90,7 +86,7 @@ func (f *fields) next() bool {
 		f.index = i
 		return true
 	}
-	if f.it.Err() != nil {
+	if f.it.failed {
 		f.err = syntaxErr()
 		return false
 	}
@@ -191,11 +187,11 @@ func (r *reader) bool(dst *bool) *FieldError {
 	if got := r.d.Next(); got != jx.Bool {
 		return r.wrongType("true or false", got)
 	}
-	v, err := r.d.Bool()
+	v, err := r.d.Raw()
 	if err != nil {
 		return syntaxErr()
 	}
-	*dst = v
+	*dst = v[0] == 't'
 	return nil
 }
 
@@ -253,7 +249,7 @@ func (r *reader) time(dst *Time) *FieldError {
 // and give the outcome to done.
 type array struct {
 	r     *reader
-	it    jx.ArrIter
+	it    iterator
 	max   int
 	index int // of the current element
 	err   *FieldError
@@ -266,11 +262,7 @@ func (r *reader) array(max int) array {
 		a.err = r.wrongType("a list", got)
 		return a
 	}
-	it, err := r.d.ArrIter()
-	if err != nil {
-		a.err = syntaxErr()
-	}
-	a.it = it
+	a.it = r.d.iterate()
 	return a
 }
 
@@ -279,7 +271,7 @@ func (a *array) next() bool {
 		return false
 	}
 	if !a.it.Next() {
-		if a.it.Err() != nil {
+		if a.it.failed {
 			a.err = syntaxErr()
 		}
 		return false

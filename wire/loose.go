@@ -50,7 +50,7 @@ func (r *reader) numberOrText(dst *int64, scale int) *FieldError {
 // action reads what a promotion tier gives. Some clients send the discount itself, which has a type.
 func (g *generic) action(into *PromotionAction) *FieldError {
 	var wrapped, typed bool
-	err := g.r.d.Capture(func(d *jx.Decoder) error {
+	err := g.r.d.rest().Capture(func(d *jx.Decoder) error {
 		if d.Next() != jx.Object {
 			return nil
 		}

@@ -54,13 +54,10 @@ func (v *Identifiers) decode(r *reader) *FieldError {
 	if got := r.d.Next(); got != jx.Object {
 		return r.wrongType("an object", got)
 	}
-	it, err := r.d.ObjIter()
-	if err != nil {
-		return syntaxErr()
-	}
+	it := r.d.iterate()
 	names := make([]string, 0, IdentifiersMax)
 	for it.Next() {
-		name := string(it.Key())
+		name := string(it.key)
 		switch {
 		case slices.Contains(names, name): // the reader's rule about fields (W5)
 			return fieldErr(KeyInvalidPayload, name, "occurs twice")
@@ -74,7 +71,7 @@ func (v *Identifiers) decode(r *reader) *FieldError {
 			return under(name, err)
 		}
 	}
-	if it.Err() != nil {
+	if it.failed {
 		return syntaxErr()
 	}
 	return nil
@@ -82,7 +79,7 @@ func (v *Identifiers) decode(r *reader) *FieldError {
 
 func (v *Identifiers) add(r *reader, name string) *FieldError {
 	if r.d.Next() == jx.Null {
-		if r.d.Null() != nil {
+		if r.d.Skip() != nil {
 			return syntaxErr()
 		}
 		return nil

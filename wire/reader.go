@@ -6,14 +6,12 @@ import (
 	"errors"
 	"io"
 	"unicode/utf8"
-
-	"github.com/go-faster/jx"
 )
 
 // reader decodes one body. All decoders, the written-out ones and the generic
 // one, go through it, so that a rule about JSON stands in one place.
 type reader struct {
-	d    jx.Decoder
+	d    scanner
 	body []byte
 
 	line    int          // of the order that is read

@@ -45,19 +45,19 @@ func (f *fields) unknown() *FieldError {
 	var m misspelling
 	meant := false
 	if !f.loose {
-		m, meant = f.meantBy(f.it.Key())
+		m, meant = f.meantBy(f.it.key)
 	} else if f.object != "" {
-		m, meant = f.calledElse(f.it.Key())
+		m, meant = f.calledElse(f.it.key)
 	}
 	// A voucher or a redemption that was read shows a card as it stands, and asks for nothing.
-	f.copied = f.copied || string(f.it.Key()) == "balance"
+	f.copied = f.copied || string(f.it.key) == "balance"
 	if !meant && f.judge == nil && !f.strict {
 		if f.r.d.Skip() != nil {
 			return syntaxErr()
 		}
 		return nil
 	}
-	key := string(f.it.Key())
+	key := string(f.it.key)
 	f.r.d.Next()
 	value, err := f.r.d.Raw()
 	if err != nil {
