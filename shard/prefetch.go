@@ -103,22 +103,39 @@ func (s *Shard) prefetchCommands(cmds [][]byte) {
 			arena.Fetch(&t.events.rows.at(t.a, t.events.rows.n-1, eventRowBytes)[0])
 		}
 	}
-	s.prefetchNewCustomers(cmds)
+	s.prefetchCheckouts(cmds)
 }
 
-// prefetchNewCustomers prepares for the customers that redemptions create. Each of their names is
-// looked up in a different slot, which then gets a row.
-func (s *Shard) prefetchNewCustomers(cmds [][]byte) {
+// prefetchCheckouts prepares for the orders and customers of redemptions. Each name of a new customer
+// is looked up in a different slot, which then gets a row.
+func (s *Shard) prefetchCheckouts(cmds [][]byte) {
 	var buf [2 * prefetchMax]coupon.Hash
 	names := buf[:0]
+	type creation struct {
+		code codePlace
+		slot uint16 // of the customer
+	}
+	created := make([]creation, 0, prefetchMax)
 	for _, cmd := range cmds {
-		if _, _, ok := placeOfRedeem(cmd); !ok || cmd[HeaderBytes]&redeemCreates == 0 {
+		slot, ordinal, ok := placeOfRedeem(cmd)
+		if !ok {
 			continue
 		}
-		q := &s.customerBody
-		if _, err := readRedeem(cmd[HeaderBytes:], &s.redeemBody, q, false); err != nil {
+		r, q := &s.redeemBody, &s.customerBody
+		creates, err := readRedeem(cmd[HeaderBytes:], r, q, false)
+		if err != nil {
 			continue // apply reports it
 		}
+		if number := DetailOf(r.Details, TagOrderSource); number != nil {
+			s.PrefetchOrder(r.Project, number)
+			arena.Fetch(&s.newest[orderPlace(r.Project, number)])
+			s.slots[slot].receipts.fetch(s.slots[slot].a, orderHash(ordinal, number))
+		}
+		if !creates {
+			s.prefetchUse(codePlace{slot, ordinal}, r.Customer)
+			continue
+		}
+		created = append(created, creation{codePlace{slot, ordinal}, q.Source.Slot()})
 		names = append(names, q.Source)
 		if len(q.Names) > 0 {
 			names = append(names, q.Names[0].Hash)
@@ -133,6 +150,23 @@ func (s *Shard) prefetchNewCustomers(cmds [][]byte) {
 			t.events.rows.fetchEnd(t.a, eventRowBytes, depth)
 		}
 	}
+	for _, c := range created {
+		id := s.nextID(c.slot, uint32(s.slots[c.slot].events.len())+1)
+		s.namesOf.fetch(s.common, seqHash(packID(id)))
+		s.prefetchUse(c.code, id)
+	}
+}
+
+func (s *Shard) prefetchUse(code codePlace, customer coupon.ID) {
+	t := &s.slots[code.slot]
+	t.useIndex.fetch(t.a, useHash(code.ordinal, packID(customer)))
+	arena.Fetch(&s.newest[newestPlace(customer)])
+}
+
+// PrefetchOrder loads the entry that Paid will read into the CPU cache.
+func (s *Shard) PrefetchOrder(project uint32, number []byte) {
+	at, _ := paidPlace(project, number)
+	arena.Fetch(&s.paid.Load()[at])
 }
 
 // PrefetchNames loads the index entries that Named will read into the CPU cache.

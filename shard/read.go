@@ -80,6 +80,10 @@ func (s *Shard) Look(q *Query, l *Look) {
 	if !ok || row == nil {
 		return
 	}
+	if t := &s.slots[slot]; !q.Key.IsZero() {
+		t.receipts.fetch(t.a, receiptHash(q.Key, uint64(ordinal)))
+		t.receipts.fetch(t.a, orderHash(ordinal, q.Order))
+	}
 	s.view(slot, ordinal, row, &l.View)
 	if (l.View.lots != nil || l.View.pending != nil) && q.Clock > l.Now {
 		ended := l.View.Ended

@@ -26,6 +26,7 @@ const minimalTextBytes = 96
 func (r *Redemption) lend(b *renderBuffer, reply *shard.Reply, out *wire.RedeemResponse) error {
 	if !reply.Replayed {
 		b.lines, b.profile = r.storedLines, r.customer.decrypted
+		b.profile.committed = r.customer.Create != nil && r.customer.Create.Fresh
 	}
 	return r.respond(b, reply, out)
 }

@@ -181,7 +181,7 @@ func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32,
 		return nil, 0, err
 	}
 	if len(q.Names)+len(q.Merged) == 0 && string(now.AppendProfile(nil)) == before && (ch.c.Key == "" || ch.id.Key.IsZero()) {
-		ch.unchanged = decryptedProfile{v.Profile, &now}
+		ch.unchanged = decryptedProfile{ciphertext: v.Profile, customer: &now}
 		return nil, 0, nil
 	}
 	q.Profile, err = encryptedProfile(ch.c, nil, &v.DataKey, &now, ch.former)

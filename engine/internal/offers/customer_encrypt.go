@@ -53,11 +53,12 @@ func encryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer,
 type decryptedProfile struct {
 	ciphertext []byte
 	customer   *wire.Customer
+	committed  bool // the command being rendered stored this version
 }
 
 // orDecrypt returns the stored profile, decrypting it only if it differs from p.
 func (p decryptedProfile) orDecrypt(v *shard.CustomerView) (*wire.Customer, error) {
-	if p.customer != nil && bytes.Equal(p.ciphertext, v.Profile) {
+	if p.committed || p.customer != nil && bytes.Equal(p.ciphertext, v.Profile) {
 		return p.customer, nil
 	}
 	c := new(wire.Customer)

@@ -268,7 +268,7 @@ func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
 		return err
 	}
 	create.Profile = encrypted
-	r.Create, r.decrypted = create, decryptedProfile{encrypted, said}
+	r.Create, r.decrypted = create, decryptedProfile{ciphertext: encrypted, customer: said}
 	return nil
 }
 

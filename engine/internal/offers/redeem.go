@@ -75,6 +75,9 @@ func (r *Redemption) identify() error {
 			return err
 		}
 	}
+	if r.req.Order != nil && r.group != nil {
+		r.group.State.PrefetchOrder(r.project.Ordinal, r.orderNumber())
+	}
 	if err := r.findCustomer(); err != nil {
 		return err
 	}

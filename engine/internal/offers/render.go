@@ -146,12 +146,12 @@ func (e *Offers) SimpleCustomer(project uint32, id coupon.ID) *wire.SimpleCustom
 func (e *Offers) renderCustomer(b *renderBuffer, project uint32, id coupon.ID) *wire.SimpleCustomer {
 	out, v := b.newCustomer()
 	*out = wire.SimpleCustomer{ID: b.id(e, coupon.PrefixCustomer, id), Object: "customer"}
-	if !e.core.ShardOf(id.Slot).State.Customer(project, id, v) {
-		return out
-	}
 	var known decryptedProfile
 	if b != nil {
 		known = b.profile
+	}
+	if !known.committed && !e.core.ShardOf(id.Slot).State.Customer(project, id, v) {
+		return out
 	}
 	if c, err := known.orDecrypt(v); err == nil {
 		out.SourceID, out.Name, out.Email, out.Metadata = c.SourceID, c.Name, c.Email, b.metadata(c.Metadata)
