@@ -64,3 +64,9 @@ func TestCodesInOlderEncodings(t *testing.T) {
 	}
 	raw("Code;Note\nA-1;x\n\x97\xe2\x8a\xda\x95\x5c\x83\x4f\x83\x42\x83\x51\x83\x54;x\n", "A-1;x", "unsure") // Japanese
 }
+
+func TestASCIIIsNoEvidenceOfUTF8(t *testing.T) {
+	if good, bad, _ := characters([]byte("code,name é€"), true); good != 2 || bad != 0 {
+		t.Errorf("%d valid and %d invalid characters, want 2 and 0", good, bad)
+	}
+}

@@ -111,7 +111,12 @@ func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
 // rest may be missing.
 func characters(text []byte, last bool) (good, bad, rest int) {
 	if utf8.Valid(text) {
-		return utf8.RuneCount(text), 0, 0
+		for _, b := range text {
+			if b >= 0xc0 { // starts a multi-byte character
+				good++
+			}
+		}
+		return good, 0, 0
 	}
 	for len(text) > 0 && (last || utf8.FullRune(text)) {
 		c, width := utf8.DecodeRune(text)

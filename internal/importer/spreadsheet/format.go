@@ -243,7 +243,7 @@ func (f *cellFormat) time(x float64, days int) string {
 	if x < 60 && days == 0 {
 		millis += 86_400_000 // a spreadsheet has a 29 February 1900
 	}
-	at := time.Date(1899, 12, 30+days, 0, 0, 0, 0, time.UTC).Add(time.Duration(millis) * time.Millisecond)
+	at := time.UnixMilli(time.Date(1899, 12, 30+days, 0, 0, 0, 0, time.UTC).UnixMilli() + millis).UTC()
 	if millis%86_400_000 == 0 && !f.clock { // else midnight is shown, and meant
 		return at.Format(time.DateOnly)
 	}

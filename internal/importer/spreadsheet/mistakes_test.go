@@ -89,3 +89,9 @@ func TestDatesInPlaceOfCodes(t *testing.T) {
 		t.Errorf("a number as a code: %q, %v", cells, err)
 	}
 }
+
+func TestDistantDate(t *testing.T) {
+	if got := (&cellFormat{date: true}).time(2958465, 0); got != "9999-12-31" {
+		t.Errorf("got %s, want 9999-12-31", got)
+	}
+}
