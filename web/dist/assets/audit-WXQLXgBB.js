@@ -1,1 +1,0 @@
-import{Hr as e}from"./index-D_gbPScs.js";import{B as t,z as n}from"./words-BPlpsdQK.js";var r={page:e=>[`audit`,e]},i=i=>{let{by:a,event:o,resource:s,cursor:c}=i,l={limit:50,view:`readable`,...a&&{by:a},...o&&{event:o},...s&&{resource:s},...c&&{cursor:c}};return e({queryKey:r.page(i),queryFn:({signal:e})=>t(n.GET(`/staff/v1/audit`,{signal:e,params:{query:l}}))})};export{i as t};

@@ -1,1 +1,0 @@
-import{Kn as e,Pr as t,ei as n,ur as r}from"./index-D_gbPScs.js";import{Q as i}from"./words-BPlpsdQK.js";var a=i();function o({of:i}){let{t:o}=r();return e()(`codes`,`change`)&&a.jsx(n,{variant:`default`,renderRoot:e=>a.jsx(t,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

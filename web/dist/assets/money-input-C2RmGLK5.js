@@ -1,1 +1,0 @@
-import{Jr as e}from"./index-D_gbPScs.js";import{Q as t,et as n,rt as r}from"./words-BPlpsdQK.js";import{n as i}from"./midway-BnoCdisy.js";var a=r(n(),1),o=t();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

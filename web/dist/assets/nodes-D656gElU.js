@@ -1,1 +1,0 @@
-import{Hr as e}from"./index-D_gbPScs.js";import{B as t,z as n}from"./words-BPlpsdQK.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>t(n.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

@@ -1,1 +1,0 @@
-import{br as e}from"./index-D_gbPScs.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-DFJzb2hc.js";import{cr as t,jr as n,ur as r}from"./index-D_gbPScs.js";function i(){let{t:i}=r();return(r,a)=>n(e(r.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
