@@ -11,26 +11,26 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// baseInfo is what a base is made of.
+// baseInfo is a base's manifest.
 type baseInfo struct {
 	Format int `json:"format"`
 	Line
 	Of      string                  `json:"of,omitempty"`   // see Config
 	At      int64                   `json:"at"`             // see baseRef
-	Until   int64                   `json:"until"`          // how far the log went when it was finished
-	Next    uint64                  `json:"next,omitempty"` // number of the segment that came then
+	Until   int64                   `json:"until"`          // log time when the base was finished
+	Next    uint64                  `json:"next,omitempty"` // next segment number at that time
 	Secret  []byte                  `json:"secret"`
 	Groups  []raftstore.BackupGroup `json:"groups"`
 	Folders []Folder                `json:"folders"`
 }
 
-// base is one that is being written.
+// base is a set of snapshots being uploaded.
 type base struct {
 	folder string
 	number uint64 // see baseRef
 	info   baseInfo
 	open   []*raftstore.OpenedSnapshot
-	done   chan error // gets one error or nil
+	done   chan error // receives the upload's result
 }
 
 func (b *base) close() (err error) {
@@ -41,7 +41,7 @@ func (b *base) close() (err error) {
 	return err
 }
 
-// begin makes the snapshots of the first base of a chain. Its log begins behind them.
+// begin starts a chain with its first base.
 func (k *Keeper) begin(ctx context.Context) error {
 	b, err := k.openBase(ctx)
 	if err != nil {
@@ -55,8 +55,8 @@ func (k *Keeper) begin(ctx context.Context) error {
 	return nil
 }
 
-// openBase makes a snapshot of every group. They hold all that the segments before the next one
-// have, so that one goes on behind them.
+// openBase snapshots every group. The snapshots cover all segments written so far, so replay starts
+// at the next one.
 func (k *Keeper) openBase(ctx context.Context) (*base, error) {
 	b := &base{done: make(chan error, 1), info: baseInfo{Format: format, Line: k.line, Of: k.cfg.Of(), Secret: k.cfg.Secret}}
 	for _, g := range k.cfg.Groups {
@@ -92,7 +92,7 @@ func (k *Keeper) writeBase(ctx context.Context, b *base) {
 	})
 }
 
-// settleBase finishes a base whose snapshots are in the place, and begins the next when it is due.
+// settleBase finishes an uploaded base, or starts one that is due.
 func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
 	b := k.writing
 	if b == nil {
@@ -105,9 +105,9 @@ func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
 			return k.owe(fmt.Errorf("write the snapshots: %w", err))
 		}
 	default:
-		return nil // the log of the next rounds goes on meanwhile
+		return nil // log uploads continue meanwhile
 	}
-	// The log goes beyond the snapshots by now: they were made before this round began.
+	// The snapshots predate this round, so the uploaded log already covers them.
 	b.info.Folders, b.info.Until, b.info.Next = folders, k.until, k.next
 	if err := k.finishBase(ctx, b); err != nil {
 		return k.owe(err)
@@ -120,13 +120,13 @@ func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
 	return k.prune(ctx)
 }
 
-// owe notes why there is no newer base, and lets some time pass before the next attempt.
+// owe records a failed base and delays the next attempt.
 func (k *Keeper) owe(err error) error {
 	k.pause, k.owed = k.cfg.Clock()+basePause.Milliseconds(), err
 	return err
 }
 
-// finishBase writes what the base is made of, once that is there (B2).
+// finishBase writes the manifest after confirming that the snapshots exist (B2).
 func (k *Keeper) finishBase(ctx context.Context, b *base) error {
 	for _, g := range b.info.Groups {
 		name := b.folder + g.File + suffix

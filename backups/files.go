@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// sum tells one list from another.
+// sum fingerprints the file list.
 func (f *Folder) sum() string {
 	var b strings.Builder
 	for _, file := range f.Files {
@@ -23,7 +23,7 @@ func (f *Folder) sum() string {
 	return b.String()
 }
 
-// putFiles stores the files that are not in the place, and returns what it has now.
+// putFiles uploads new files and returns the stored listings.
 func (k *Keeper) putFiles(ctx context.Context, folders []Folder) (there []Folder, err error) {
 	for _, f := range folders {
 		if f, err = k.putFolder(ctx, f); err != nil {
@@ -34,7 +34,7 @@ func (k *Keeper) putFiles(ctx context.Context, folders []Folder) (there []Folder
 	return there, nil
 }
 
-// changed returns the folders that the next segment has to name.
+// changed returns the folders that the next segment must list.
 func (k *Keeper) changed(there []Folder) (changed []Folder) {
 	for _, f := range there {
 		if was, known := k.listed[f.Name]; !known || was != f.sum() {
@@ -44,8 +44,7 @@ func (k *Keeper) changed(there []Folder) (changed []Folder) {
 	return changed
 }
 
-// putFolder stores what is new in a folder, and returns what the place has of it. A file may be gone
-// by now: the job that it was for is over.
+// putFolder uploads a folder's new files, skipping those that a finished job has deleted.
 func (k *Keeper) putFolder(ctx context.Context, f Folder) (Folder, error) {
 	there := Folder{Name: f.Name}
 	for _, file := range f.Files {
@@ -98,7 +97,7 @@ func (k *Keeper) putErasures(ctx context.Context) error {
 	return nil
 }
 
-// putTimeout bounds how long one small object may take: the next attempt finds another connection.
+// putTimeout limits a small upload, so that a retry can use a new connection.
 const putTimeout = 2 * time.Minute
 
 func putBytes(ctx context.Context, store objects.Store, name string, b []byte) error {

@@ -14,126 +14,127 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// Config of a Keeper. Only Keep may be left out.
+// Config configures a Keeper.
 type Config struct {
 	Store objects.Store
 	Host  *raftstore.Host
-	// Secret is the cluster's, as its file has it. It is part of every base.
+	// Secret is the content of the cluster's secret file. Every base includes it.
 	Secret []byte
-	// Of says by what a person knows this cluster. Each base has it.
+	// Of returns a human-readable description of the cluster, stored in each base.
 	Of func() string
-	// Groups that are kept. The commands of the others were made from the first.
+	// Groups lists the groups to back up. The others' commands depend on the first.
 	Groups []Group
-	// Folders says which files there are beside the log now, and holds them until the caller lets
-	// them go. It is called in every round, before the end of the log is read.
+	// Folders lists the auxiliary files and pins them until the returned function is called. Each
+	// round calls it before reading the log position.
 	Folders func() (all []Folder, letGo func() error, err error)
-	// Erasures returns the newest list of who was deleted, nil where it is as the last time.
+	// Erasures returns the erasure list, or nil if it is unchanged.
 	Erasures func() ([]byte, error)
-	// Place is what the place was called by the last Keeper, and Until how far it brought it; empty and 0
-	// where nobody knows.
+	// Place and Until are the previous Keeper's destination ID and progress, or zero if unknown.
 	Place string
 	Until int64
-	// Ended is the OtherError.Last of a relative that writes no more: the place is this cluster's from now on.
+	// Ended authorizes a takeover. It is the OtherError.Last of a related cluster that has stopped
+	// writing.
 	Ended string
-	// Held is who had the place when this cluster came there before; nil for nobody. If somebody empties the place
-	// it stays theirs until Ended says otherwise.
+	// Held is the previously seen owner, or nil. An emptied destination remains theirs until Ended
+	// is set.
 	Held *OtherError
-	// Broken are pieces that are missing or damaged, by who has verified the place: files are written again, and a
-	// base is due.
+	// Broken lists objects that failed verification. The Keeper re-uploads files and writes a new
+	// base.
 	Broken []BrokenError
-	// ListEvery is how often the place is asked whether it still has everything.
+	// ListEvery is how often to check for deleted objects.
 	ListEvery time.Duration
-	// Stops: the server ends, and no chain is begun. ErrGap says that one would be.
+	// Stops means that the server is shutting down, so Open returns ErrGap instead of starting a
+	// chain.
 	Stops bool
-	// Keep is how long every moment can be restored; 0 is for ever.
+	// Keep is the retention period; 0 means forever.
 	Keep  time.Duration
 	Clock func() int64 // unix ms
 	Log   *slog.Logger
 }
 
-// Group is a group whose log is kept.
+// Group is a Raft group to back up.
 type Group struct {
 	ID   uint32
 	Name string
-	// ReadIndex returns when this node has applied what was acknowledged before the call, and
-	// how far that is.
+	// ReadIndex waits until all previously acknowledged entries are applied locally, and returns
+	// that index.
 	ReadIndex func(context.Context) (uint64, error)
 	// LastStamp is replicated time, unix ms.
 	LastStamp func() int64
 }
 
 const (
-	// BaseEvery is how often a new base is made: a restore applies at most the log since.
+	// BaseEvery is the interval between bases, which bounds log replay on restore.
 	BaseEvery = 6 * time.Hour
-	// baseLogBytes of packed log make a new base due before its time.
+	// baseLogBytes is the compressed log size that triggers an early base.
 	baseLogBytes = 4 << 30
-	// basePause follows snapshots that could not be written: each attempt makes new ones.
+	// basePause is the delay after a failed base, since each attempt takes new snapshots.
 	basePause = time.Minute
-	// quietEvery is how often a segment says that nothing has happened.
+	// quietEvery is how often an idle server writes an empty segment.
 	quietEvery = time.Minute
 )
 
 var (
-	// ErrGap: the log does not go on from where the place ends. The next Keeper begins a chain.
+	// ErrGap means that the log does not continue the backup. The next Keeper starts a new chain.
 	ErrGap = errors.New("backups: the log does not continue from the end of the backup")
-	// ErrLost: what was written is not in the place. The next Keeper writes it again from the log, or begins
-	// a chain.
+	// ErrLost means that uploaded data is missing. The next Keeper rewrites it from the log or
+	// starts a new chain.
 	ErrLost = errors.New("backups: written data is missing from the destination")
 )
 
-// Keeper writes one chain. Round is called by one goroutine; the rest from any.
+// Keeper writes one chain. Until and Begins are safe for concurrent use; call the other methods
+// from the goroutine that calls Round.
 type Keeper struct {
 	cfg     Config
 	line    Line
-	writer  string // tells its segments from those of others
+	writer  string // unique ID used in segment names
 	zstd    *zstd.Encoder
-	objects map[string]bool // files that are in the place
+	objects map[string]bool // files already uploaded
 	found   Found
-	behind  string // the segment before the next, which must be there
+	behind  string // must still exist before the next is written
 
-	bases    []baseRef // of the chain, all that can be restored, in order
-	listedAt int64     // when the place was last asked for everything
+	bases    []baseRef // the chain's restorable bases, in order
+	listedAt int64     // last check for missing objects
 
 	chain  string
 	next   uint64 // number of the next segment
 	ends   map[uint32]Position
 	stamps map[uint32]int64
 	last   int64             // when the newest segment was written
-	listed map[string]string // of each folder, as the place knows it
-	quiet  int64             // ms in which nothing has happened that need no segment
+	listed map[string]string // last uploaded listing of each folder
+	quiet  int64             // idle ms allowed without a segment
 	logged int64             // bytes of log since the newest base
 
 	// pendingErasures holds the list until it is uploaded: Config.Erasures returns each version once.
 	pendingErasures []byte
 
-	writing *base // on its way, nil for none
-	pause   int64 // no base before this moment
-	mends   bool  // a base is due before its time, until it is whole
-	owed    error // why the newest base could not be written; nil when it was
+	writing *base // being uploaded, or nil
+	pause   int64 // earliest time for the next base
+	mends   bool  // a repair base is due or in progress
+	owed    error
 	work    sync.WaitGroup
 
 	mu    sync.Mutex // guards what follows
 	until int64
-	from  int64 // the newest whole base; 0: nothing can be restored yet
+	from  int64 // time of the newest complete base; 0 if none
 }
 
-// Begins reports that nothing can be restored from this chain yet.
+// Begins reports whether the chain has no restore point yet.
 func (k *Keeper) Begins() bool {
 	from, _ := k.Until()
 	return from == 0
 }
 
-// Owes is why the place lacks the newest base, though its log goes on; nil if it does not.
+// Owes returns the error of the last base upload, if it failed. Log uploads continue regardless.
 func (k *Keeper) Owes() error { return k.owed }
 
-// Mends reports that there is no base yet since pieces were found broken.
+// Mends reports whether a base is still needed to repair damage.
 func (k *Keeper) Mends() bool { return k.mends }
 
-// Writes reports that snapshots are on their way.
+// Writes reports whether a base is being uploaded.
 func (k *Keeper) Writes() bool { return k.writing != nil }
 
-// Until is the moment up to which the place holds everything, unix ms, and From the first that the
-// newest base can be restored to. Both are 0 while nothing can be restored from this chain.
+// Until returns the range restorable from the newest base, in Unix ms, or zeros if there is none.
 func (k *Keeper) Until() (from, until int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -143,7 +144,7 @@ func (k *Keeper) Until() (from, until int64) {
 	return k.from, k.until
 }
 
-// Groups says where every group stood after the last round.
+// Groups returns each group's position after the last round.
 func (k *Keeper) Groups() (all []raftstore.BackupGroup) {
 	for _, g := range k.cfg.Groups {
 		all = append(all, raftstore.BackupGroup{ID: g.ID, Name: g.Name, Index: k.ends[g.ID].Index, Term: k.ends[g.ID].Term, Stamp: k.stamps[g.ID]})
@@ -151,11 +152,10 @@ func (k *Keeper) Groups() (all []raftstore.BackupGroup) {
 	return all
 }
 
-// Wait returns when the snapshots are written that the last round may have begun. The next one makes
-// them a base.
+// Wait waits for snapshot uploads. The next Round completes their base.
 func (k *Keeper) Wait() { k.work.Wait() }
 
-// Close waits for what is on its way. The contexts of the calls before it have ended.
+// Close waits for uploads and releases their snapshots. Cancel the contexts of earlier calls first.
 func (k *Keeper) Close() error {
 	k.work.Wait()
 	if b := k.writing; b != nil {
@@ -165,11 +165,11 @@ func (k *Keeper) Close() error {
 	return nil
 }
 
-// Round brings the place up to date. A base that is due is begun, and written beside the next rounds.
+// Round brings the backup up to date. If a base is due, it starts uploading one in the background.
 func (k *Keeper) Round(ctx context.Context) error { return k.round(ctx, k.settleBase) }
 
-// Flush is a last Round: it begins nothing that would go on after it, and the place says itself how far it goes. It
-// returns nil only if everything is there.
+// Flush is a final Round that starts no background work and records the end time even when idle. It
+// returns nil only if no object is missing.
 func (k *Keeper) Flush(ctx context.Context) error {
 	k.quiet = 1
 	return k.round(ctx, func(ctx context.Context, _ []Folder) error { return k.missing(ctx) })
@@ -206,7 +206,7 @@ func (k *Keeper) round(ctx context.Context, settle func(context.Context, []Folde
 	return settle(ctx, folders)
 }
 
-// putLog stores what the groups have applied, in as many segments as it takes.
+// putLog uploads newly applied entries as one or more segments.
 func (k *Keeper) putLog(ctx context.Context, until int64, reach map[uint32]uint64, folders []Folder) (err error) {
 	for whole := false; !whole; {
 		s := &segment{Format: format, Line: k.line, Folders: folders, Until: k.until}
@@ -230,8 +230,8 @@ func (k *Keeper) putLog(ctx context.Context, until int64, reach map[uint32]uint6
 	return nil
 }
 
-// reach finds out how far the log of each group goes, the first group first: where the others know
-// more of it, a restore cuts them off. It returns until in replicated time, in which a restore counts.
+// reach returns each group's read index, and the replicated time they cover. It reads the first
+// group first; a restore drops entries that depend on later ones of it.
 func (k *Keeper) reach(ctx context.Context, now int64) (until int64, reach map[uint32]uint64, err error) {
 	until, reach = now, map[uint32]uint64{}
 	for _, g := range k.cfg.Groups {
@@ -247,7 +247,7 @@ func (k *Keeper) reach(ctx context.Context, now int64) (until int64, reach map[u
 	return max(until, k.until), reach, nil
 }
 
-// gather puts what is new into a segment. False: there is more than it takes.
+// gather fills a segment with new entries and reports whether all of them fit.
 func (k *Keeper) gather(s *segment, reach map[uint32]uint64) (whole bool, err error) {
 	errFull := errors.New("full")
 	for _, g := range k.cfg.Groups {
@@ -274,7 +274,7 @@ func (k *Keeper) gather(s *segment, reach map[uint32]uint64) (whole bool, err er
 }
 
 func (k *Keeper) putSegment(ctx context.Context, s *segment) error {
-	// A round may have many of them, and a disk may be away in between.
+	// The disk may be unmounted between a round's segments.
 	if err := k.look(ctx); err != nil {
 		return err
 	}

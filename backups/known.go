@@ -14,26 +14,25 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// Known remembers the files of a place that were read and found whole, by what the store says of their
-// content. A file never changes, so that it need not be read each day. It lies in the place, for whoever
-// verifies it next.
+// Known caches which immutable files have been verified, keyed by their store metadata, to avoid
+// rereading them daily. It is stored in the destination.
 type Known struct {
-	day  uint32 // today, since 1970
+	day  uint32 // today, in days since 1970
 	read map[[knownBytes]byte]uint32
-	seen map[[knownBytes]byte]uint32 // of them, what is still there
+	seen map[[knownBytes]byte]uint32 // entries whose files still exist
 }
 
 const (
 	knownName = "verified" + suffix
-	// knownBytes of a hash tell one state of a file from another.
+	// knownBytes is the length of a metadata hash.
 	knownBytes = 16
-	// knownDays is how long a file is believed to be whole: disks forget.
+	// knownDays expires entries, to catch bit rot.
 	knownDays = 30
 	// knownMax bounds the memory. Other files are read each time.
 	knownMax = 1 << 17
 )
 
-// ReadKnown returns what is remembered of a place. now is unix ms.
+// ReadKnown loads the verification cache. now is in Unix ms.
 func ReadKnown(ctx context.Context, store objects.Store, now int64) (*Known, error) {
 	k := &Known{day: uint32(now / (24 * time.Hour).Milliseconds()), read: map[[knownBytes]byte]uint32{}, seen: map[[knownBytes]byte]uint32{}}
 	raw, err := readObject(ctx, store, knownName)
@@ -49,7 +48,7 @@ func ReadKnown(ctx context.Context, store objects.Store, now int64) (*Known, err
 	return k, nil
 }
 
-// Write keeps it for the next time.
+// Write saves the cache.
 func (k *Known) Write(ctx context.Context, store objects.Store) error {
 	return putPacked(ctx, store, knownName, func(w io.Writer) error {
 		var b bytes.Buffer

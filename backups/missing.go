@@ -9,15 +9,14 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// Somebody may delete pieces while the server runs. The next one is written without them, so their names are asked
-// for now and then.
+// Uploads succeed even if earlier objects were deleted, so the Keeper lists them periodically.
 
-// missing returns ErrLost, with the BrokenError of a piece, if the place no longer has everything that this chain can
-// be restored from: all its snapshots, the log behind the newest of them, and the files beside it.
+// missing returns ErrLost with a BrokenError if any of the chain's bases, the log after the newest
+// one, or an auxiliary file is missing.
 func (k *Keeper) missing(ctx context.Context) error {
 	k.listedAt = k.cfg.Clock()
 	if len(k.bases) == 0 {
-		return nil // the first is on its way, and finishBase looks for its parts
+		return nil // finishBase checks the first base
 	}
 	bases, err := k.cfg.Store.List(ctx, k.chain+"/"+baseFolder+"/")
 	if err != nil {
@@ -48,8 +47,7 @@ func (k *Keeper) missing(ctx context.Context) error {
 	return nil
 }
 
-// missingLog looks for the segments from one number on. A store lists few others, since it is asked for the digits
-// that all of them begin with.
+// missingLog checks the segments numbered from onward, listing only their common prefix.
 func (k *Keeper) missingLog(ctx context.Context, from uint64) error {
 	if from >= k.next {
 		return nil // nothing has happened since

@@ -13,24 +13,25 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// Found says what a Keeper has found in its place.
+// Found describes the destination as Open found it.
 type Found struct {
-	// Place is what it is called.
+	// Place is the destination's ID.
 	Place string
-	// Other: it is not the one that Config.Place names, such as an empty directory where a disk was mounted.
+	// Other means that the ID differs from Config.Place, as with an unmounted disk.
 	Other bool
-	// Lost: pieces are missing that were written. The log still had them, or another chain begins.
+	// Lost means that uploaded objects are missing. They are rewritten from the log, or a new chain
+	// starts.
 	Lost bool
-	// Until is how far it could be restored, unix ms; 0: not at all.
+	// Until is the latest restorable time in Unix ms, or 0.
 	Until int64
-	// Begins: another chain begins.
+	// Begins means that a new chain was started.
 	Begins bool
-	// From is the first moment that can be restored since older snapshots were deleted; 0 where none were.
+	// From is the earliest restorable time if older snapshots were lost, and otherwise 0.
 	From int64
 }
 
-// Open finds out how far the place goes, and goes on from there if the log still does. Else it
-// begins a new chain. An OtherError: the place is somebody else's, and stays as it is.
+// Open resumes the newest chain if the log continues it, and otherwise starts a new one. If another
+// cluster owns the destination, it returns an OtherError and changes nothing.
 func Open(ctx context.Context, cfg Config) (*Keeper, error) {
 	z, err := newEncoder(nil)
 	if err != nil {
@@ -74,7 +75,7 @@ func Open(ctx context.Context, cfg Config) (*Keeper, error) {
 	} else if k.found.Until, err = k.restorableUntil(ctx, chains); err != nil {
 		return nil, err
 	}
-	// While nothing happens, the log says so once in a while only.
+	// Allow for the interval between idle segments.
 	k.found.Lost = k.found.Lost || !k.found.Other && k.found.Until+2*quietEvery.Milliseconds() < cfg.Until
 	if goesOn {
 		return k, nil
@@ -84,17 +85,15 @@ func Open(ctx context.Context, cfg Config) (*Keeper, error) {
 	return k, k.begin(ctx)
 }
 
-// Found says what Open has found.
+// Found returns the destination's state at Open.
 func (k *Keeper) Found() Found { return k.found }
 
-// draw is a name that no other writer has.
 func draw() string {
 	var b [4]byte
 	rand.Read(b[:]) // never fails
 	return hex.EncodeToString(b[:])
 }
 
-// restorableUntil is how far what is there can be restored.
 func (k *Keeper) restorableUntil(ctx context.Context, chains []chain) (int64, error) {
 	all, err := spansOf(ctx, k.cfg.Store, chains)
 	if err != nil || len(all) == 0 {
@@ -103,7 +102,7 @@ func (k *Keeper) restorableUntil(ctx context.Context, chains []chain) (int64, er
 	return all[len(all)-1].Until, nil
 }
 
-// goOn reports whether the newest chain can be gone on with: from its end, or from where pieces are missing.
+// goOn tries to resume c from its end or its first missing segment.
 func (k *Keeper) goOn(ctx context.Context, c *chain) (bool, error) {
 	all := c.stretches()
 	if len(all) == 0 || len(c.segments) == 0 {
@@ -125,7 +124,7 @@ func (k *Keeper) goOn(ctx context.Context, c *chain) (bool, error) {
 		return false, err
 	}
 	if s.Line != k.line || len(s.Ends) != len(k.cfg.Groups) {
-		k.found.Lost = false // by somebody else
+		k.found.Lost = false // another cluster's chain
 		return false, nil
 	}
 	ends, stamps := map[uint32]Position{}, map[uint32]int64{}
@@ -157,11 +156,11 @@ func (k *Keeper) goOn(ctx context.Context, c *chain) (bool, error) {
 	return true, nil
 }
 
-// follows reports whether the log of a group goes on from a position. A snapshot may end there of which the
-// log behind it is gone.
+// follows reports whether a group's log continues from end. A matching snapshot is not enough,
+// since later entries may be truncated.
 func (k *Keeper) follows(ctx context.Context, g *Group, end *Position) (bool, error) {
 	if had, err := k.hadOne(ctx, g, end); err != nil || !had {
-		return false, err // it is of who had the place before
+		return false, err // written by the previous owner
 	}
 	term, err := k.cfg.Host.TermAt(g.ID, end.Index)
 	if err != nil || term != end.Term {
@@ -178,8 +177,8 @@ func (k *Keeper) follows(ctx context.Context, g *Group, end *Position) (bool, er
 	return err == nil, err
 }
 
-// putMark gives the place a name by which it is known again, if it has none. A place that goes on with
-// this log, and has lost its name alone, gets the old one.
+// putMark writes a destination ID if there is none. A resumable backup that lost only its ID gets
+// the old one back.
 func (k *Keeper) putMark(ctx context.Context, goesOn bool) error {
 	marks, err := k.cfg.Store.List(ctx, markFolder)
 	if err != nil {

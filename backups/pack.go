@@ -12,14 +12,14 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// Objects are packed with zstd, which also sums them up.
+// Objects are compressed and checksummed with zstd.
 
 func newEncoder(w io.Writer) (*zstd.Encoder, error) {
 	return zstd.NewWriter(w, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(1),
 		zstd.WithWindowSize(windowBytes), zstd.WithLowerEncoderMem(true), zstd.WithEncoderCRC(true))
 }
 
-// putPacked stores what write gives, packed, and holds a few MB of it at most.
+// putPacked compresses and uploads write's output, buffering a few MB at most.
 func putPacked(ctx context.Context, store objects.Store, name string, write func(w io.Writer) error) error {
 	r, w := io.Pipe()
 	done := make(chan error, 1)
@@ -28,7 +28,7 @@ func putPacked(ctx context.Context, store objects.Store, name string, write func
 		if err == nil {
 			err = errors.Join(write(z), z.Close())
 		}
-		w.CloseWithError(err) // nil: the end; otherwise the store keeps nothing
+		w.CloseWithError(err) // an error aborts the upload
 		done <- err
 	}()
 	err := store.Put(ctx, name, r)
@@ -41,7 +41,6 @@ func putPacked(ctx context.Context, store objects.Store, name string, write func
 
 var errPutEnded = errors.New("the store has stopped reading")
 
-// getPacked opens an object that was packed.
 func getPacked(ctx context.Context, store objects.Store, name string) (io.ReadCloser, error) {
 	f, err := store.Get(ctx, name)
 	if err != nil {
@@ -62,7 +61,7 @@ type packed struct {
 	name   string
 }
 
-// Read tells what is damaged from what could not be read.
+// Read distinguishes corruption from I/O errors.
 func (p *packed) Read(b []byte) (int, error) {
 	n, err := p.Decoder.Read(b)
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -74,12 +73,12 @@ func (p *packed) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// source keeps why an object could not be read to its end.
+// source records read errors and counts bytes.
 type source struct {
 	io.Reader
 	failed error
 	bytes  int64
-	rest   func(bytes int) // nil for nobody
+	rest   func(bytes int) // optional
 }
 
 func (s *source) Read(b []byte) (int, error) {
@@ -98,7 +97,7 @@ func (p *packed) Close() error {
 	return p.object.Close()
 }
 
-// readObject returns what an object was packed from.
+// readObject returns an object's decompressed contents.
 func readObject(ctx context.Context, store objects.Store, name string) ([]byte, error) {
 	f, err := getPacked(ctx, store, name)
 	if err != nil {

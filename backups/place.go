@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// Names in a place. They sort in the order in which things came.
+// Object names. They sort chronologically.
 const (
 	logFolder    = "log"
 	baseFolder   = "base"
@@ -46,7 +46,7 @@ func baseFolderName(chain string, number uint64, at int64) string {
 	return fmt.Sprintf("%s/%s/%010d-%s/", chain, baseFolder, number, formatTime(at))
 }
 
-// chain is what a place has of one.
+// chain lists a chain's objects.
 type chain struct {
 	name     string
 	number   uint64
@@ -63,13 +63,13 @@ type segmentRef struct {
 
 type baseRef struct {
 	folder string
-	number uint64 // of the segment that goes on behind it
-	at     int64  // the base can be restored to this moment, and to later ones
+	number uint64 // first segment after the base
+	at     int64  // earliest restorable time
 	whole  bool
 	parts  []string
 }
 
-// listChains returns what is in a place, in order. Objects that are no part of a backup are left alone.
+// listChains returns the chains in order, ignoring unrelated objects.
 func listChains(ctx context.Context, store objects.Store) ([]chain, error) {
 	all, err := store.List(ctx, "")
 	if err != nil {
@@ -90,7 +90,6 @@ func listChains(ctx context.Context, store objects.Store) ([]chain, error) {
 	return chains, nil
 }
 
-// chainOf returns the chain that an object is of.
 func chainOf(object string) (name string, number uint64, rest string, ok bool) {
 	name, rest, _ = strings.Cut(object, "/")
 	digits, writer, ok := strings.Cut(name, "-")
@@ -130,8 +129,7 @@ func (c *chain) whole() []baseRef {
 	return slices.DeleteFunc(slices.Clone(c.bases), func(b baseRef) bool { return !b.whole })
 }
 
-// stretch is a part of a chain of which every moment can be restored: whole bases, and the log behind
-// the first of them without a gap.
+// stretch is a fully restorable part of a chain: complete bases and a gapless log after the first.
 type stretch struct {
 	*chain
 	bases []baseRef
@@ -139,7 +137,7 @@ type stretch struct {
 	last  uint64 // number of the last segment before the end or a gap
 }
 
-// stretches returns what a chain can restore, in order. More than one: pieces between them are missing.
+// stretches splits a chain at its gaps.
 func (c *chain) stretches() (all []stretch) {
 	for _, b := range c.whole() {
 		if n := len(all); n > 0 && b.number <= all[n-1].last+1 {
@@ -160,7 +158,7 @@ func (c *chain) stretches() (all []stretch) {
 	return all
 }
 
-// newestBase reads what the newest base is made of, and leaves out those of which that is damaged. nil: there is none.
+// newestBase returns the newest readable manifest, or nil, and drops corrupt bases after it.
 func (s *stretch) newestBase(ctx context.Context, store objects.Store) (*baseInfo, error) {
 	for len(s.bases) > 0 {
 		last := len(s.bases) - 1
@@ -173,7 +171,6 @@ func (s *stretch) newestBase(ctx context.Context, store objects.Store) (*baseInf
 	return nil, nil
 }
 
-// newest is the piece that goes furthest.
 func newest(log []segmentRef) (last segmentRef) {
 	for _, s := range log {
 		if s.until >= last.until {
@@ -183,12 +180,12 @@ func newest(log []segmentRef) (last segmentRef) {
 	return last
 }
 
-// until is the moment up to which a stretch can be restored. The newest base may go further than the log,
-// where nothing has happened since. lost: pieces behind it are missing.
+// until returns the latest restorable time, which on an idle server may come from the base. lost
+// means that later segments are missing.
 func (s *stretch) until(base *baseInfo) (end int64, lost bool) {
 	end = newest(s.log).until
 	lost = len(s.segments) > 0 && s.segments[len(s.segments)-1].number > s.last
-	before := lost // pieces that were there when the base was finished
+	before := lost // the missing segments predate the base's completion
 	if base.Next != 0 {
 		before = s.last+1 < base.Next
 	}

@@ -16,26 +16,26 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// ErrNone: a place has nothing to restore, or nothing of that moment. The text says what it has.
+// ErrNone means that the requested restore point does not exist. The message describes what is
+// available.
 var ErrNone = errors.New("nothing to restore")
 
-// Point is a moment that a place can restore.
+// Point is a restore point.
 type Point struct {
 	Line
-	Of string // see Config; empty where it was not noted
-	// At is the moment, unix ms: what was acknowledged before is in it, and nothing later.
+	Of string // see Config; may be empty
+	// At is the restore time in Unix ms. The point includes exactly the writes up to it.
 	At int64
-	// Until is how far the place goes on from there without a gap.
+	// Until is the end of the gapless span that contains At.
 	Until int64
-	// Beyond is how far the pieces of the place go of which nothing can be restored, since others are
-	// missing or damaged; 0 where all are of use.
+	// Beyond is the time of the newest data made unrestorable by missing or corrupt objects, or 0.
 	Beyond int64
 	Secret []byte
 	Groups []raftstore.BackupGroup // the snapshots
-	Bytes  int64                   // of these
+	Bytes  int64                   // their total size
 
 	store   objects.Store
-	asked   bool // for this moment, and not for the newest
+	asked   bool // At was requested, rather than Latest
 	of      stretch
 	base    baseRef
 	log     []segmentRef
@@ -43,16 +43,16 @@ type Point struct {
 	order   []string // of folders
 }
 
-// Latest is the newest moment that a place has.
+// Latest selects the newest restore point.
 const Latest = 0
 
-// Span is a time of which a place can restore every moment, unix ms.
+// Span is a fully restorable time range, in Unix ms.
 type Span struct {
 	From, Until int64
 	ClusterID   string
 }
 
-// Spans lists what a place can restore, in order, by which pieces are there.
+// Spans lists the restorable ranges in order, based on which objects exist.
 func Spans(ctx context.Context, store objects.Store) (all []Span, err error) {
 	chains, err := listChains(ctx, store)
 	if err != nil {
@@ -68,11 +68,11 @@ func Spans(ctx context.Context, store objects.Store) (all []Span, err error) {
 type spanAt struct {
 	Span
 	stretch
-	lost bool // pieces behind it are missing
+	lost bool // later segments are missing
 }
 
-// stillAt is the newest moment of the newest span where that stands for a later one: while nothing happens, a server
-// writes nothing for a while, and says all the same that everything is there.
+// stillAt clamps at to the span's end if it is within the idle interval, during which a server
+// reports progress without writing.
 func (s *spanAt) stillAt(at int64) int64 {
 	if at > s.Until && at-s.Until <= quietEvery.Milliseconds() && !s.lost {
 		return s.Until
@@ -96,10 +96,10 @@ func spansOf(ctx context.Context, store objects.Store, chains []chain) (all []sp
 	return all, nil
 }
 
-// ErrSeveral: a place has the backups of several clusters. The text says of which.
+// ErrSeveral means that the destination holds backups of several clusters, which the message lists.
 var ErrSeveral = errors.New("it contains backups of several clusters")
 
-// choose returns what is of a cluster, or all where there is one.
+// choose filters spans by cluster, which may be empty if there is only one.
 func choose(store objects.Store, all []spanAt, cluster string) ([]spanAt, error) {
 	until := map[string]int64{}
 	for _, s := range all {
@@ -118,9 +118,8 @@ func choose(store objects.Store, all []spanAt, cluster string) ([]spanAt, error)
 	return slices.DeleteFunc(all, func(s spanAt) bool { return cluster != "" && s.ClusterID != cluster }), nil
 }
 
-// Find returns the point of a place at a moment, unix ms, or Latest. Point.At is up to a minute earlier where the place has
-// nothing of that minute. cluster is the id of the one whose backup is
-// meant; empty where the place has one.
+// Find returns the restore point for at, in Unix ms or Latest. Point.At may be up to a minute
+// earlier if the server was idle. cluster may be empty unless the destination holds several.
 func Find(ctx context.Context, store objects.Store, at int64, cluster string) (*Point, error) {
 	chains, err := listChains(ctx, store)
 	if err != nil {
@@ -161,7 +160,7 @@ func Find(ctx context.Context, store objects.Store, at int64, cluster string) (*
 	return nil, fmt.Errorf("%w: %s contains no complete backup", ErrNone, store)
 }
 
-// reachOf is how far the pieces of a cluster go, whether they can be restored or not.
+// reachOf returns the time of a cluster's newest segment, restorable or not.
 func reachOf(chains []chain, all []spanAt, cluster string) (reach int64) {
 	for i := range chains {
 		if cluster == "" || slices.ContainsFunc(all, func(s spanAt) bool { return s.chain == &chains[i] }) {
@@ -179,7 +178,7 @@ func outside(store objects.Store, at, end, next int64) error {
 	return fmt.Errorf("%w: %s", ErrNone, text)
 }
 
-// open finds what the point is made of.
+// open selects the point's base and segments.
 func (p *Point) open(ctx context.Context) error {
 	p.base = p.of.bases[0]
 	for _, other := range p.of.bases {
@@ -205,11 +204,11 @@ func (p *Point) open(ctx context.Context) error {
 	return nil
 }
 
-// BrokenError: a piece that a point needs is missing or damaged.
+// BrokenError reports a missing or corrupt object.
 type BrokenError struct {
 	Name string
 	Err  error
-	// Whole is the moment up to which the pieces before it can be restored; 0 where it is one of the base.
+	// Whole is the latest time restorable without the object, or 0 if the base needs it.
 	Whole int64
 }
 
@@ -220,12 +219,12 @@ func (e *BrokenError) Error() string {
 	return fmt.Sprintf("%v; the backup is intact up to %s", e.Err, coupon.FormatInstant(e.Whole))
 }
 
-// Unwrap returns what is wrong with the piece.
+// Unwrap returns the underlying error.
 func (e *BrokenError) Unwrap() error { return e.Err }
 
-// Without returns the point that comes nearest to this one and does without a piece that is broken: the
-// same moment from an older base, else the moment before the piece. A moment that
-// somebody has asked for stays. nil: there is none.
+// Without returns the nearest point that avoids a broken object: the same time from an older base,
+// or the last time before the damage. It never changes an explicitly requested time. It returns nil
+// if there is no such point.
 func (p *Point) Without(ctx context.Context, broken *BrokenError) (*Point, error) {
 	next := &Point{At: p.At, Until: p.Until, Beyond: p.Beyond, store: p.store, asked: p.asked, of: p.of}
 	switch {
@@ -253,8 +252,7 @@ func (p *Point) list(folders []Folder) {
 	}
 }
 
-// Restore adds the snapshots and the log behind them, as far as the point needs it. After a BrokenError
-// Without may have another point.
+// Restore adds the point's snapshots and log entries to into. After a BrokenError, try Without.
 func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raftstore.Cut) error {
 	for _, g := range p.Groups {
 		name := p.base.folder + g.File + suffix
@@ -272,7 +270,7 @@ func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raft
 	needed := p.log
 	for i := 1; i < len(needed); i++ {
 		if needed[i-1].until > p.At && needed[i-1].number < needed[i].number {
-			needed = needed[:i] // the one before has all that was acknowledged by then
+			needed = needed[:i] // the previous segment covers At
 		}
 	}
 	whole := int64(0)
@@ -297,14 +295,13 @@ func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raft
 	return err
 }
 
-// isBroken reports whether an error says that a piece is not what was written, and not that it cannot be
-// read at the moment.
+// isBroken reports whether err means missing or corrupt data rather than a transient failure.
 func isBroken(err error) bool {
 	return errors.Is(err, ErrDamaged) || errors.Is(err, fs.ErrNotExist) || errors.Is(err, raftstore.ErrCorrupt) || errors.Is(err, raftstore.ErrLogGap)
 }
 
-// Files hands out the files that were there, once Restore has found out which. Files of records
-// are those whose newest is from before oldest.
+// Files visits the auxiliary files found by Restore, skipping history files with records later than
+// oldest.
 func (p *Point) Files(ctx context.Context, oldest int64, visit func(folder, name string, r io.Reader) error) error {
 	for _, folder := range p.order {
 		for _, file := range p.folders[folder] {
@@ -323,7 +320,7 @@ func (p *Point) Files(ctx context.Context, oldest int64, visit func(folder, name
 	return nil
 }
 
-// Erasures returns the newest list of who was deleted; nil if nobody ever was.
+// Erasures returns the latest erasure list, or nil if there is none.
 func Erasures(ctx context.Context, store objects.Store) ([]byte, error) {
 	f, err := store.Get(ctx, erasuresName)
 	if errors.Is(err, fs.ErrNotExist) {

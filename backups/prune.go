@@ -10,11 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// clockSlack is by how much the clock of a store may be ahead of the server's.
+// clockSlack allows for clock skew between the store and the server.
 const clockSlack = 24 * time.Hour
 
-// prune removes what no moment of the last Keep needs: what comes before the newest base that is
-// older than that. The newest chain is that of this keeper.
+// prune removes everything before the newest base that is older than Config.Keep. This Keeper's
+// chain is the newest.
 func (k *Keeper) prune(ctx context.Context) error {
 	if k.cfg.Keep == 0 {
 		return nil
@@ -39,7 +39,7 @@ func (k *Keeper) prune(ctx context.Context) error {
 	for _, c := range chains[:first] {
 		gone = append(gone, c.all...)
 	}
-	// The bases first: nobody is to begin with one whose log is going.
+	// Remove bases first, so that no restore starts from one without its log.
 	for _, b := range chains[first].bases {
 		if b.number < base.number || b.number == base.number && b.at < base.at {
 			gone = append(gone, b.parts...)
@@ -57,8 +57,8 @@ func (k *Keeper) prune(ctx context.Context) error {
 	return k.pruneFiles(ctx, chains[first:], base)
 }
 
-// pruneFiles removes files that no base names which is kept, and that are older than all of them:
-// a younger one may be named by a segment.
+// pruneFiles removes files that predate all retained bases and that none refers to. A segment may
+// refer to newer ones.
 func (k *Keeper) pruneFiles(ctx context.Context, chains []chain, oldest baseRef) error {
 	named := map[string]bool{}
 	for _, c := range chains {

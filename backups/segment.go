@@ -17,11 +17,10 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// ErrDamaged: a part of the place is missing or is not what was written.
+// ErrDamaged means that backup data is missing or corrupt.
 var ErrDamaged = errors.New("backups: damaged")
 
-// Line says whose log it is. Every restore begins a cluster with an id of its own, which has the
-// secret of the old one.
+// Line identifies a timeline. A restore keeps the secret but gets a new cluster ID.
 type Line struct {
 	Owner     string `json:"owner"` // a hash of the secret
 	ClusterID string `json:"cluster_id"`
@@ -32,41 +31,40 @@ func lineOf(cfg *Config) Line {
 	return Line{Owner: hex.EncodeToString(sum[:8]), ClusterID: cfg.Host.ClusterID()}
 }
 
-// Position is how far a group's log goes.
+// Position is a position in a group's log.
 type Position struct {
 	Group uint32 `json:"group"`
 	Index uint64 `json:"index"`
 	Term  uint64 `json:"term"`
-	Sum   uint64 `json:"sum,omitempty"` // of the entry there; 0 where it is not known
+	Sum   uint64 `json:"sum,omitempty"` // the entry's checksum; 0 if unknown
 }
 
-// Folder lists the files of a folder of the data directory, all of them.
+// Folder is the complete listing of a data subdirectory.
 type Folder struct {
 	Name  string `json:"name"`
 	Files []File `json:"files,omitempty"`
 }
 
-// File is a file beside the log that never changes, or one of which each state has its own object.
+// File is an auxiliary file. Each version has its own immutable object.
 type File struct {
 	Name   string `json:"name"`
 	Object string `json:"object"` // below files/
-	// Stamp is the time of its newest record, unix ms. A file of records is of use only where
-	// they were old already; 0 for any other.
+	// Stamp is the time of a history file's newest record in Unix ms, or 0 for other files. A
+	// restore needs the file only if its records were archivable by then.
 	Stamp int64 `json:"stamp,omitempty"`
 
 	Open func() (io.ReadCloser, error) `json:"-"`
 }
 
-// segment is a piece of the log, as its object has it: the length of the header, the header, and
-// the entries, little-endian:
+// segment is a part of the log, stored as a header length, a JSON header and little-endian entries:
 //
 //	group u32 | index u64 | term u64 | length u32 | data
 //
-// zstd adds a checksum of it all.
+// zstd adds a checksum.
 type segment struct {
 	Format int `json:"format"`
 	Line
-	Until   int64      `json:"until"` // what was acknowledged before is in it, or in those before it
+	Until   int64      `json:"until"` // the chain is complete up to this time
 	Ends    []Position `json:"ends"`
 	Entries int        `json:"entries"`
 	Folders []Folder   `json:"folders,omitempty"` // those that have changed
@@ -77,9 +75,9 @@ type segment struct {
 const (
 	format           = 1
 	entryHeaderBytes = 4 + 8 + 8 + 4
-	// segmentBytesMax is what the entries of a segment take at most, but for the last of them.
+	// segmentBytesMax limits a segment's entries, though the last may exceed it.
 	segmentBytesMax = 8 << 20
-	// unpackedBytesMax bounds what a segment is read as: one full, one entry and a long header.
+	// unpackedBytesMax fits a full segment, one more entry and a long header.
 	unpackedBytesMax = 256 << 20
 	windowBytes      = 1 << 20
 )
@@ -122,10 +120,10 @@ func readSegment(ctx context.Context, store objects.Store, name string) (*segmen
 	return s, nil
 }
 
-// readAhead is how many segments are on their way at once: a store far away takes its time for each.
+// readAhead is the number of concurrent downloads, to hide store latency.
 const readAhead = 8
 
-// eachSegment reads segments and hands them out in their order. What is wrong with one is a BrokenError.
+// eachSegment visits segments in order. It returns a BrokenError for a missing or corrupt one.
 func eachSegment(ctx context.Context, store objects.Store, refs []segmentRef, visit func(ref *segmentRef, s *segment) error) error {
 	type answer struct {
 		s   *segment
@@ -167,7 +165,7 @@ func eachSegment(ctx context.Context, store objects.Store, refs []segmentRef, vi
 	return nil
 }
 
-// each hands out the entries. Their data are part of the segment.
+// each visits the entries, whose data aliases the segment.
 func (s *segment) each(visit func(group uint32, e *raftstore.LogEntry) error) error {
 	le, b := binary.LittleEndian, s.body
 	for range s.Entries {
@@ -187,10 +185,10 @@ func (s *segment) each(visit func(group uint32, e *raftstore.LogEntry) error) er
 	return nil
 }
 
-// headBytesMax bounds the header of a segment that is not read as a whole.
+// headBytesMax limits a streamed segment's header.
 const headBytesMax = 16 << 20
 
-// streamSegment reads a segment piece by piece, and hands out where its entries belong.
+// streamSegment visits each entry's group and index without buffering its data.
 func streamSegment(r io.Reader, visit func(group uint32, index uint64) error) (*segment, error) {
 	le, n := binary.LittleEndian, make([]byte, entryHeaderBytes)
 	if _, err := io.ReadFull(r, n[:4]); err != nil {

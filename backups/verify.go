@@ -12,36 +12,36 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// Verify reads a place as a restore would, and keeps nothing of it: the snapshots, the files beside them, and
-// the log, whose numbers have to go on. What it holds at a time is bounded whatever the size of the place: a
-// few blocks of one object, a name in 32,000, and some bytes for each file and each base.
+// Verification streams snapshots, auxiliary files and the log, and checks that the log is
+// contiguous. It holds only a few blocks of one object, one name in 32,000, and a few bytes per
+// file and base.
 
-// Verifying says how a place is verified. Its zero value reads everything.
+// Verifying configures Verify. The zero value reads everything.
 type Verifying struct {
-	// Newest leaves out what the newest moment does without.
+	// Newest skips objects that the latest restore point does not need.
 	Newest bool
-	// Gap is the Report.Gap of the last time, which is no news.
+	// Gap is the previous Report.Gap, which is not reported as broken again.
 	Gap string
-	// Known are the files that were read before, and need not be read again. It is brought up to date.
+	// Known lists files that need not be reread. Verify updates it.
 	Known *Known
-	// Rest is told of each read, so that it can let others work.
+	// Rest is called after each read, for throttling.
 	Rest func(bytes int)
 }
 
-// Report is what a place has.
+// Report is the result of Verify.
 type Report struct {
-	Spans  []Span // of which every moment can be restored
+	Spans  []Span // restorable ranges
 	Broken []BrokenError
-	// Gap names the piece behind the newest gap in the log before what was read, where only the newest moment was
-	// verified; empty for none. Another base does not mend it.
+	// Gap names the segment after the latest gap in the part skipped by Verifying.Newest, if any. A
+	// new base does not repair it.
 	Gap string
-	// More is how many other pieces are broken: those that are named are few.
+	// More counts broken objects omitted from Broken.
 	More  int
 	Read  int // objects
 	Bytes int64
 }
 
-// Until is the newest moment that can be restored; 0 for none.
+// Until returns the latest restorable time, or 0.
 func (r *Report) Until() int64 {
 	if len(r.Spans) == 0 {
 		return 0
@@ -49,7 +49,7 @@ func (r *Report) Until() int64 {
 	return r.Spans[len(r.Spans)-1].Until
 }
 
-// brokenMax bounds the pieces that a report names.
+// brokenMax limits Report.Broken.
 const brokenMax = 100
 
 type verifier struct {
@@ -58,14 +58,13 @@ type verifier struct {
 	store objects.Store
 	zstd  *zstd.Decoder
 	out   Report
-	files map[uint64]bool // by a hash of their names: whether they are whole
+	files map[uint64]bool // validity by name hash
 	at    *verifiedChain
-	from  baseRef // the newest whole base, where only that counts
+	from  baseRef // newest complete base, if Newest is set
 	in    string  // its chain
 }
 
-// Verify reads what is in a place. An error says that it could not be read; what is wrong with it is in the
-// report.
+// Verify checks a backup. Problems appear in the report; an error means that it could not be read.
 func Verify(ctx context.Context, store objects.Store, how Verifying) (*Report, error) {
 	z, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true), zstd.WithDecoderMaxWindow(8*windowBytes))
 	if err != nil {
@@ -91,7 +90,7 @@ func Verify(ctx context.Context, store objects.Store, how Verifying) (*Report, e
 	return &v.out, nil
 }
 
-// findNewest finds the newest whole base by its name, and by their numbers whether pieces are missing before it.
+// findNewest finds the newest complete base, and any earlier gap, from object names alone.
 func (v *verifier) findNewest() error {
 	var log numbers
 	var gap *gapAt
@@ -116,7 +115,7 @@ func (v *verifier) findNewest() error {
 		return nil
 	})
 	if err != nil || gap == nil || gap.chain == v.in && gap.missing >= v.from.number || v.isGone(gap.before) {
-		return err // what is read says it itself, or all before it was too old
+		return err // any gap is found by reading, or was caused by pruning
 	}
 	if v.out.Gap = gap.behind; gap.behind != v.Gap {
 		v.note(gap.behind, fmt.Errorf("%w: earlier files are missing, so that period cannot be restored", ErrDamaged))
@@ -129,7 +128,7 @@ func (v *verifier) needs(name string, number uint64, folder string) bool {
 	return !v.Newest || name == v.in && number >= v.from.number && (folder == "" || folder == v.from.folder)
 }
 
-// broken notes a piece that is missing or damaged. Another error ends the reading.
+// broken records a missing or corrupt object, and returns any other error.
 func (v *verifier) broken(name string, err error) error {
 	if err == nil || !isBroken(err) {
 		return err
@@ -152,12 +151,12 @@ func (v *verifier) isGone(name string) bool {
 	return errors.Is(err, fs.ErrNotExist)
 }
 
-// file reads one of those beside the log.
+// file verifies an auxiliary file.
 func (v *verifier) file(o objects.Object) error {
 	if !v.Known.has(&o) {
 		err := v.read(&o, drain)
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil // it was too old; who needs it finds out
+			return nil // pruned; checkFiles reports it if it is needed
 		}
 		if err != nil {
 			v.files[hashOf(o.Name)] = false
@@ -169,7 +168,7 @@ func (v *verifier) file(o objects.Object) error {
 	return nil
 }
 
-// object takes the objects of all chains in their order: those of its bases come before its log.
+// object verifies the next object. A chain's bases sort before its log.
 func (v *verifier) object(o objects.Object) error {
 	name, _, rest, ok := chainOf(o.Name)
 	if !ok {
@@ -190,7 +189,7 @@ func (v *verifier) object(o objects.Object) error {
 	return nil
 }
 
-// read unpacks an object for visit, which may leave a rest: all of it is summed up.
+// read decompresses an object for visit, then drains it to verify the checksum.
 func (v *verifier) read(o *objects.Object, visit func(io.Reader) error) error {
 	f, err := v.store.Get(v.ctx, o.Name)
 	if err != nil {

@@ -14,13 +14,13 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// verifiedBase is one of which every part was read.
+// verifiedBase tracks a base's verification.
 type verifiedBase struct {
 	baseRef
 	Line
 	until  int64
 	next   uint64
-	groups map[uint32]raftstore.BackupGroup // that are not read yet
+	groups map[uint32]raftstore.BackupGroup // not yet verified
 	ends   map[uint32]uint64
 }
 
@@ -28,31 +28,30 @@ type verifiedBase struct {
 type verifiedChain struct {
 	chain
 	bases  []*verifiedBase // that the log has not reached, in order
-	open   bool            // what follows can be restored
-	opened string          // from this base on
+	open   bool            // within a restorable span
+	opened string          // the span's first base
 	line   Line
 	from   int64
 	until  int64
-	last   uint64            // number of the segment before
-	ends   map[uint32]uint64 // how far the log of each group goes
-	newest *verifiedBase     // of what is open
+	last   uint64            // previous segment number
+	ends   map[uint32]uint64 // last index by group
+	newest *verifiedBase     // the span's latest base
 }
 
-// numbers follows the log of a chain by the names of its pieces, which come after those of its bases.
+// numbers detects gaps from segment names, which sort after the chain's bases.
 type numbers struct {
 	chain string
 	next  uint64 // 0: nothing can be restored yet
 	last  string
 }
 
-// gapAt is where pieces are missing.
 type gapAt struct {
 	chain          string
-	missing        uint64 // the first of them
+	missing        uint64 // first missing segment number
 	before, behind string
 }
 
-// base takes up a whole base: the log behind the first one has to be there.
+// base records a complete base. The log must be contiguous after the first.
 func (n *numbers) base(name string, number uint64) {
 	if n.next == 0 {
 		n.next, n.last = number, name
@@ -107,19 +106,19 @@ func (v *verifier) basePart(o *objects.Object, ref *baseRef) error {
 		return nil
 	})
 	if errors.Is(err, fs.ErrNotExist) && v.isGone(ref.folder+baseName) {
-		c.bases = c.bases[:len(c.bases)-1] // it was too old
+		c.bases = c.bases[:len(c.bases)-1] // pruned concurrently
 		return nil
 	}
 	return v.broken(o.Name, err)
 }
 
-// checkFiles looks for what a base or a segment names among the files that are whole.
+// checkFiles checks that all files listed by a base or segment are valid.
 func (v *verifier) checkFiles(folders []Folder) error {
 	for _, f := range folders {
 		for _, file := range f.Files {
 			name := filesFolder + file.Object + suffix
 			sound, read := v.files[hashOf(name)]
-			if !read { // it may have come since the others were read
+			if !read { // possibly uploaded after the listing
 				o, err := v.store.Stat(v.ctx, name)
 				if err == nil {
 					err = v.file(o)
@@ -137,8 +136,7 @@ func (v *verifier) checkFiles(folders []Folder) error {
 	return nil
 }
 
-// fill reads the pieces before one that a list does not have, since they came while it was made. What is
-// missing ends what can be restored.
+// fill verifies earlier segments uploaded during the listing. A real gap ends the span.
 func (v *verifier) fill(o *objects.Object, number uint64) error {
 	for c := v.at; c.open && number > c.last+1; {
 		last := c.last
@@ -177,7 +175,7 @@ func (v *verifier) segment(o *objects.Object, ref *segmentRef) error {
 		return err
 	})
 	if errors.Is(err, fs.ErrNotExist) && (!c.open || v.isGone(c.opened)) {
-		c.open = false // it was too old, and so is what was read of this time
+		c.open = false // the span was pruned concurrently
 		return nil
 	}
 	if err == nil {
@@ -191,7 +189,7 @@ func (v *verifier) segment(o *objects.Object, ref *segmentRef) error {
 	return nil
 }
 
-// follow takes the next entry of a group. Those that are there already may come again.
+// follow checks that a group's entries are contiguous, allowing duplicates.
 func (c *verifiedChain) follow(group uint32, index uint64) error {
 	if !c.open {
 		return nil
@@ -204,7 +202,7 @@ func (c *verifiedChain) follow(group uint32, index uint64) error {
 	return nil
 }
 
-// reach takes up the bases whose log begins with a number, or before it.
+// reach activates the bases whose log starts at or before number.
 func (v *verifier) reach(number uint64) {
 	c := v.at
 	for len(c.bases) > 0 && c.bases[0].number <= number {
@@ -215,7 +213,7 @@ func (v *verifier) reach(number uint64) {
 			v.note(b.folder+baseName, fmt.Errorf("%w: the snapshot of %s is missing or damaged", ErrDamaged, b.groups[missing].Name))
 			continue
 		}
-		if c.open && b.number > c.last+1 { // pieces are missing, and nothing came behind them but this
+		if c.open && b.number > c.last+1 { // a gap precedes this base
 			v.close()
 		}
 		if c.newest = b; !c.open {
@@ -224,7 +222,7 @@ func (v *verifier) reach(number uint64) {
 	}
 }
 
-// close ends what can be restored.
+// close ends the current span.
 func (v *verifier) close() {
 	if c := v.at; c.open {
 		if c.open = false; c.until >= c.from {

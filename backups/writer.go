@@ -13,10 +13,10 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// A place belongs to one cluster. Two that write there would spoil it: a restore would bring back what
-// either of them wrote last.
+// A destination belongs to one cluster. With two writers, a restore would return whichever wrote
+// last.
 
-// writerName is the object that says who writes to a place.
+// writerName is the object that identifies the current writer.
 const writerName = "writer.json"
 
 type writing struct {
@@ -24,22 +24,24 @@ type writing struct {
 	Line
 }
 
-// ErrTaken: somebody else has begun to write to the place, or it is another disk. The next Keeper finds out who.
+// ErrTaken means that another writer has claimed the destination, or that the disk was swapped. The
+// next Open identifies the writer.
 var ErrTaken = errors.New("backups: another server is writing to the destination")
 
-// OtherError: the place belongs to somebody else. Nothing was written there.
+// OtherError means that another cluster owns the destination. Nothing was written.
 type OtherError struct {
 	Place     string
-	ClusterID string // of who wrote there last
-	// Kin has the secret of this cluster: one was restored from the other, or has a copy of its data.
+	ClusterID string // the last writer's
+	// Kin means that both share a secret: one is a restore or copy of the other.
 	Kin bool
-	// Last changes with each piece that is written there.
+	// Last changes with every write by the owner.
 	Last string
-	// Emptied: nothing of theirs is there any more, but for the object that says who writes. See Config.Held.
+	// Emptied means that none of the owner's data remains, except perhaps writer.json. See
+	// Config.Held.
 	Emptied bool
 
 	copied bool
-	named  bool // by that object
+	named  bool // identified by writer.json
 }
 
 func (e *OtherError) Error() string {
@@ -56,7 +58,7 @@ func (e *OtherError) Error() string {
 	return fmt.Sprintf("%s contains the backup of another cluster, %s", e.Place, e.ClusterID)
 }
 
-// claim says in the place that this keeper writes there.
+// claim records this Keeper as the writer.
 func (k *Keeper) claim(ctx context.Context) error {
 	b, err := json.Marshal(&writing{k.writer, k.line})
 	if err != nil {
@@ -65,7 +67,7 @@ func (k *Keeper) claim(ctx context.Context) error {
 	return putBytes(ctx, k.cfg.Store, writerName, append(b, '\n'))
 }
 
-// writerOf returns who writes to a place; nil where it does not say that, as v1.1.0 leaves it.
+// writerOf returns the recorded writer, or nil if there is none, as with v1.1.0.
 func writerOf(ctx context.Context, store objects.Store) (*writing, error) {
 	f, err := store.Get(ctx, writerName)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -80,15 +82,15 @@ func writerOf(ctx context.Context, store objects.Store) (*writing, error) {
 	}
 	w := &writing{}
 	if json.Unmarshal(b, w) != nil {
-		return nil, nil // it is damaged, and written anew by who may write
+		return nil, nil // corrupt; the next claim rewrites it
 	}
 	return w, nil
 }
 
 const writingBytesMax = 4 << 10
 
-// look finds out whether the place still is the one that was written to, is still this keeper's, and has what
-// was written last. A disk that is no longer mounted leaves a directory that takes everything.
+// look checks that this Keeper still owns the destination and that its last segment exists. An
+// unmounted disk leaves a writable but empty directory.
 func (k *Keeper) look(ctx context.Context) error {
 	w, err := writerOf(ctx, k.cfg.Store)
 	if err != nil {
@@ -110,7 +112,7 @@ func (k *Keeper) look(ctx context.Context) error {
 	return err
 }
 
-// mayWrite returns an OtherError if the place belongs to somebody else.
+// mayWrite returns an OtherError if another cluster owns the destination.
 func (k *Keeper) mayWrite(ctx context.Context, chains []chain) error {
 	w, err := writerOf(ctx, k.cfg.Store)
 	if err != nil {
@@ -124,13 +126,13 @@ func (k *Keeper) mayWrite(ctx context.Context, chains []chain) error {
 	if w != nil {
 		out.Last += " " + w.Writer
 	}
-	owner := line // of the place
+	owner := line
 	if w != nil {
 		owner = &w.Line
 	}
 	switch {
 	case owner == nil && k.cfg.Held == nil:
-		return nil // nobody has written there
+		return nil // unused destination
 	case owner == nil:
 		out.ClusterID, out.Kin, out.Last, out.Emptied = k.cfg.Held.ClusterID, k.cfg.Held.Kin, "nothing", true
 	case *owner != k.line:
@@ -138,7 +140,7 @@ func (k *Keeper) mayWrite(ctx context.Context, chains []chain) error {
 		out.named = w != nil
 		out.Emptied = out.named && (piece == "" || line != nil && *line == k.line)
 	case line == nil || *line != k.line:
-		return nil // the pieces are of who had the place before
+		return nil // the objects are the previous owner's
 	default:
 		had, err := k.had(ctx, ends)
 		if err != nil || had {
@@ -152,8 +154,8 @@ func (k *Keeper) mayWrite(ctx context.Context, chains []chain) error {
 	return out
 }
 
-// lastOf returns the newest piece of a place, whose it is, and how far the log goes with it. What is damaged
-// says nothing.
+// lastOf returns the newest object's name and, unless it is corrupt, its timeline and log
+// positions.
 func lastOf(ctx context.Context, store objects.Store, chains []chain) (name string, line *Line, ends []Position, err error) {
 	var log segmentRef
 	var base baseRef
@@ -193,7 +195,7 @@ func unlessBroken(err error) error {
 	return err
 }
 
-// had reports whether the logs of this cluster went through these positions, as far as they still know.
+// had reports whether the local logs match the positions, as far as they are retained.
 func (k *Keeper) had(ctx context.Context, ends []Position) (bool, error) {
 	for _, g := range k.cfg.Groups {
 		for _, end := range ends {
@@ -215,7 +217,7 @@ func (k *Keeper) hadOne(ctx context.Context, g *Group, end *Position) (bool, err
 	}
 	term, err := k.cfg.Host.TermAt(g.ID, end.Index)
 	if err != nil || term == 0 {
-		return err == nil, err // the log begins behind it
+		return err == nil, err // already truncated
 	}
 	had := term == end.Term
 	if had && end.Sum != 0 {
@@ -230,7 +232,7 @@ func (k *Keeper) hadOne(ctx context.Context, g *Group, end *Position) (bool, err
 	return had, err
 }
 
-// sumOf tells an entry from that of another cluster with the same index and term. It is never 0.
+// sumOf distinguishes entries of different clusters with the same index and term. It is never 0.
 func sumOf(e *raftstore.LogEntry) uint64 {
 	h := fnv.New64a()
 	h.Write(e.Data) // never fails

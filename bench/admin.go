@@ -7,29 +7,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Admin is the target's API as setup and audit need it. It is safe for
-// concurrent use.
+// Admin is the API used for setup and audits. It is safe for concurrent use.
 type Admin interface {
 	// CreateCampaign creates a campaign.
 	CreateCampaign(ctx context.Context, req *wire.CampaignCreate) error
-	// Import creates codes from a CSV and returns when that is done.
+	// Import imports codes from a CSV file and waits for completion.
 	Import(ctx context.Context, campaign string, csv io.Reader) (*wire.AsyncResult, error)
-	// Generate makes codes and returns when that is done.
+	// Generate generates codes and waits for completion.
 	Generate(ctx context.Context, campaign string, count int64) (*wire.AsyncResult, error)
 	// Voucher reads a code, linearizably.
 	Voucher(ctx context.Context, code string) (*wire.Voucher, error)
-	// Uses lists redemptions and rollbacks of a campaign, one page a call; an empty
-	// cursor begins, and an empty next one ends.
+	// Uses lists one page of a campaign's redemptions and rollbacks. The cursor is empty for the
+	// first page, and next is empty after the last.
 	Uses(ctx context.Context, campaign, cursor string, each func(Listed)) (next string, err error)
-	// Count is how many redemptions of a campaign the lists know.
+	// Count returns the number of indexed redemptions in a campaign.
 	Count(ctx context.Context, campaign string) (int64, error)
-	// CountCodes is how many codes of a campaign the lists know, and SomeCode is one
-	// of them.
+	// CountCodes returns the number of indexed codes in a campaign. SomeCode returns one of them.
 	CountCodes(ctx context.Context, campaign string) (int64, error)
 	SomeCode(ctx context.Context, campaign string) (string, error)
-	// Redeem asks for one redemption under a key.
+	// Redeem redeems with an idempotency key.
 	Redeem(ctx context.Context, key string, req *wire.RedeemRequest) (*wire.Redemption, error)
-	// Rollback gives a redemption back under a key.
+	// Rollback rolls back a redemption with an idempotency key.
 	Rollback(ctx context.Context, key, id string) error
 }
 
@@ -37,7 +35,7 @@ type Admin interface {
 type Listed struct {
 	ID   string
 	Code string
-	// Rollback says that this is one, of the redemption Of.
+	// Rollback marks a rollback of the redemption Of.
 	Rollback bool
 	Of       string
 	// Status is SUCCEEDED or ROLLED_BACK.
@@ -45,5 +43,4 @@ type Listed struct {
 	Amount int64
 }
 
-// listPage is how many elements a page of a list has.
 const listPage = 100

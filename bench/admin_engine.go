@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// engineAdmin is the API of an engine in this process.
 type engineAdmin struct{ e *engine.Engine }
 
 // NewEngineAdmin returns the API of an engine.
@@ -38,11 +37,9 @@ func (a *engineAdmin) wait(ctx context.Context, job *wire.Accepted, err error) (
 	return awaitJob(ctx, func() (*wire.AsyncAction, error) { return a.e.AsyncAction(ctx, a.e.Default(), job.AsyncActionID) })
 }
 
-// jobLooks is how often a job is looked at: a hundredth of the shortest that is
-// measured.
+// jobLooks is 1% of the shortest measured job.
 const jobLooks = 5 * time.Millisecond
 
-// awaitJob returns what a job did when it is over.
 func awaitJob(ctx context.Context, look func() (*wire.AsyncAction, error)) (*wire.AsyncResult, error) {
 	looks := time.NewTicker(jobLooks)
 	defer looks.Stop()

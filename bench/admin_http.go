@@ -14,7 +14,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// httpAdmin is a server's API.
 type httpAdmin struct {
 	*client.Client
 	key  Credentials
@@ -47,8 +46,7 @@ func (a *httpAdmin) Generate(ctx context.Context, campaign string, count int64) 
 	return a.wait(ctx, job, err)
 }
 
-// wait looks more often than the client's own Wait, whose pauses would be the
-// larger part of a small job.
+// wait polls faster than Client.Wait, whose backoff would dominate a short job.
 func (a *httpAdmin) wait(ctx context.Context, job *wire.Accepted, err error) (*wire.AsyncResult, error) {
 	if err != nil {
 		return nil, err
@@ -96,8 +94,7 @@ func (a *httpAdmin) SomeCode(ctx context.Context, campaign string) (code string,
 	})
 }
 
-// Uses reads a page with a parser of its own: a million redemptions are ten
-// thousand pages, and of each element the audit needs five fields.
+// Uses uses a custom parser because the audit needs only five fields from millions of entries.
 func (a *httpAdmin) Uses(ctx context.Context, campaign, cursor string, each func(Listed)) (string, error) {
 	query := url.Values{"campaign": {campaign}, "limit": {strconv.Itoa(listPage)}}
 	if cursor != "" {
@@ -126,7 +123,6 @@ func (a *httpAdmin) Uses(ctx context.Context, campaign, cursor string, each func
 	return parseUses(body, each)
 }
 
-// parseUses reads a list of redemptions.
 func parseUses(body []byte, each func(Listed)) (next string, err error) {
 	err = jx.DecodeBytes(body).Obj(func(d *jx.Decoder, name string) error {
 		switch name {

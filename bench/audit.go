@@ -7,41 +7,36 @@ import (
 	"time"
 )
 
-// Audit is what was found when a run was over (B4).
+// Audit is the result of verifying a run (B4).
 type Audit struct {
-	// Acknowledged redemptions, as the generator was told.
+	// Acknowledged counts redemptions acknowledged to the generator.
 	Acknowledged int64 `json:"acknowledged"`
-	// Settled says how many unknowns turned out to be redemptions, Refused how many
-	// were none.
+	// Settled counts unknown outcomes that succeeded on retry. Refused counts the rest.
 	Settled int64 `json:"unknowns_redeemed"`
 	Refused int64 `json:"unknowns_refused"`
-	// Listed redemptions, and those of them that were rolled back.
+	// Listed counts stored redemptions, including those in RolledBack.
 	Listed     int64 `json:"listed"`
 	RolledBack int64 `json:"rolled_back"`
-	// Checked counts codes whose own counter was compared.
-	Checked int64 `json:"codes_checked"`
-	// Seconds that the audit took.
+	// Checked counts codes whose counters were verified.
+	Checked int64   `json:"codes_checked"`
 	Seconds float64 `json:"seconds"`
-	// Violations are what is wrong, at most violationsMax of them. Empty is a clean
-	// audit.
+	// Violations has at most violationsMax entries.
 	Violations []string `json:"violations,omitempty"`
-	// More counts violations beyond those.
+	// More counts violations omitted from Violations.
 	More int `json:"more_violations,omitempty"`
 }
 
 const (
-	// violationsMax are enough to understand a mistake.
 	violationsMax = 20
-	// sampleMax is how many codes' own counters are compared.
+	// sampleMax is the sample size for per-code counter checks.
 	sampleMax = 200
-	// settleTimeout bounds the wait for lists to be current, and for unknowns to
-	// be settled: three times as long as a command may still be applied.
+	// settleTimeout bounds waiting for indexing and resolving unknown outcomes. It is three times
+	// the lifetime of a command.
 	settleTimeout = 30 * time.Second
-	// settlePause is between two looks at a list that is not current yet.
-	settlePause = 20 * time.Millisecond
+	settlePause   = 20 * time.Millisecond
 )
 
-// Clean reports that nothing was wrong.
+// Clean reports whether the audit found no violations.
 func (a *Audit) Clean() bool { return len(a.Violations) == 0 }
 
 func (a *Audit) wrong(format string, args ...any) {
@@ -52,7 +47,6 @@ func (a *Audit) wrong(format string, args ...any) {
 	a.Violations = append(a.Violations, fmt.Sprintf(format, args...))
 }
 
-// auditor compares what a run was told with what is there.
 type auditor struct {
 	Audit
 	admin  Admin
@@ -60,10 +54,9 @@ type auditor struct {
 	sets   []*Set
 	told   []use // acknowledged and settled
 	undone []use
-	found  []found // redemptions that are listed
+	found  []found
 }
 
-// found is a redemption of a list.
 type found struct {
 	id     uint64
 	code   uint64
@@ -71,8 +64,7 @@ type found struct {
 	undone bool
 }
 
-// audit is the whole of it. The error says that the target could not be asked;
-// what is wrong with its answers is in the Audit.
+// audit returns an error only if the target cannot be queried. Violations are in the result.
 func audit(ctx context.Context, admin Admin, shape *Shape, sets []*Set, ledgers []*Ledger) (*Audit, error) {
 	began := time.Now()
 	a := &auditor{admin: admin, shape: shape, sets: sets}
@@ -101,9 +93,7 @@ func audit(ctx context.Context, admin Admin, shape *Shape, sets []*Set, ledgers 
 	return &a.Audit, nil
 }
 
-// list reads every redemption of the sets, once the lists know as many as were
-// acknowledged. They follow the log at some distance; when they do not arrive,
-// the comparison says what is missing.
+// list waits for the views to catch up, then loads all redemptions in the sets.
 func (a *auditor) list(ctx context.Context) error {
 	if err := a.awaitLists(ctx); err != nil {
 		return err
@@ -146,16 +136,15 @@ func (a *auditor) awaitLists(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-			return nil // the comparison tells what is missing
+			return nil // compare reports the missing entries
 		case <-looks.C:
 		}
 	}
 }
 
-// see takes one element of a list.
 func (a *auditor) see(set *Set, l *Listed) {
 	if l.Rollback {
-		return // its redemption says so too
+		return // counted through its redemption's status
 	}
 	code, ok := a.shape.Codes.Index(l.Code)
 	if !ok || code < set.First || code >= set.First+set.Count {
@@ -170,8 +159,7 @@ func (a *auditor) see(set *Set, l *Listed) {
 	a.Listed++
 }
 
-// compare finds what was acknowledged and is not there, what is there twice, and
-// what is there without anybody having been told.
+// compare detects missing, duplicate and unacknowledged redemptions.
 func (a *auditor) compare() {
 	slices.SortFunc(a.told, func(x, y use) int { return order(x.id, y.id) })
 	slices.SortFunc(a.found, func(x, y found) int { return order(x.id, y.id) })

@@ -14,8 +14,7 @@ import (
 
 func hashText(id string) uint64 { return xxhash.Sum64String(id) }
 
-// settle asks again, with the same key, for every change without an answer. What
-// had not happened happens now, under a key that can only succeed once.
+// settle retries each write with an unknown outcome, using its original idempotency key.
 func (a *auditor) settle(ctx context.Context, pending []Pending) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
@@ -72,8 +71,7 @@ func (s *Shape) retry(op *Op) (*wire.RedeemRequest, error) {
 	return r, r.Decode(s.orders.appendBody(nil, s, op))
 }
 
-// request is op as the API takes it: word for word what the loop sent, so that
-// the key matches.
+// request must match the original request exactly for the idempotency key to replay.
 func (s *Shape) request(op *Op) *wire.RedeemRequest {
 	r := &wire.RedeemRequest{
 		Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: s.Codes.Code(op.Code)}},
@@ -88,14 +86,13 @@ func (s *Shape) request(op *Op) *wire.RedeemRequest {
 	return r
 }
 
-// standing is what a code was used for, less what was given back.
+// standing is net of rollbacks.
 type standing struct {
 	code   uint64
 	uses   int64
 	amount int64
 }
 
-// standings sums the redemptions of each code, in the order of codes.
 func (a *auditor) standings() []standing {
 	slices.SortFunc(a.found, func(x, y found) int { return order(x.code, y.code) })
 	var out []standing
@@ -111,7 +108,6 @@ func (a *auditor) standings() []standing {
 	return out
 }
 
-// limits finds codes that were used too often, and cards that gave too much.
 func (a *auditor) limits() {
 	for _, s := range a.standings() {
 		set := a.setOf(s.code)
@@ -136,8 +132,8 @@ func (a *auditor) setOf(code uint64) *Set {
 	panic(fmt.Sprintf("B4: code %d was accepted but belongs to no set", code))
 }
 
-// counters compares the own counters of codes with the lists: all codes of small
-// sets, else those with most uses and some more, spread over the rest.
+// counters checks voucher counters against the listed redemptions, for the most used codes and a
+// sample of the rest.
 func (a *auditor) counters(ctx context.Context) error {
 	all := a.standings()
 	slices.SortStableFunc(all, func(x, y standing) int { return int(y.uses - x.uses) })

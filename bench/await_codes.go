@@ -10,18 +10,15 @@ import (
 )
 
 const (
-	// quietMost is how long the making of codes may take without a word: a server
-	// makes a million in less.
 	quietMost = 5 * time.Second
-	// refusalsMost looks in a row that find changes refused end the measurement.
+	// refusalsMost consecutive rejected probes abort the benchmark.
 	refusalsMost = 6
-	// lookTimeout bounds one look, whose client would try again for longer.
+	// lookTimeout cuts the client's retries short.
 	lookTimeout = 3 * time.Second
 )
 
-// awaitCodes carries out what makes the codes of a set. A server that takes no changes,
-// since its disk is full for example, lets such a job wait for as long as that lasts.
-// So people are told when it takes long, and it ends when the server goes on refusing.
+// awaitCodes runs makeCodes and reports progress. It aborts if the server keeps rejecting writes,
+// for example on a full disk, since the job would wait indefinitely.
 func (b *bench) awaitCodes(ctx context.Context, s *Set, makeCodes func(context.Context) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -46,15 +43,15 @@ func (b *bench) awaitCodes(ctx context.Context, s *Set, makeCodes func(context.C
 		b.Say("no codes for %s after %v; the server is rejecting writes: %v", s.Campaign, time.Since(began).Round(time.Second), why)
 		if refusals == refusalsMost {
 			cancel()
-			<-done // says only that it was told to end
+			<-done // only reports the cancellation
 			return fmt.Errorf("%s still lacks its %d codes after %v; the server is rejecting writes: %w",
 				s.Campaign, s.Count, time.Since(began).Round(time.Second), why)
 		}
 	}
 }
 
-// refused is why the server takes no changes; nil when it does. It asks for the set's
-// campaign once more, which changes nothing: there is one of that name.
+// refused returns nil if the server accepts writes. It probes by creating a duplicate campaign,
+// which has no effect.
 func (s *Set) refused(ctx context.Context, a Admin) error {
 	ctx, cancel := context.WithTimeout(ctx, lookTimeout)
 	defer cancel()

@@ -7,9 +7,8 @@ const (
 	codeAlphabet = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 	halfBits     = 30
 	halfMask     = 1<<halfBits - 1
-	// feistelRounds: four make the result of a good round function
-	// indistinguishable from chance (Luby and Rackoff, 1988). Codes here need only
-	// look unordered and be unique.
+	// Four rounds give a pseudorandom permutation (Luby and Rackoff, 1988). Codes only need to be
+	// unique and unordered.
 	feistelRounds = 4
 )
 
@@ -50,7 +49,7 @@ func (c *Codes) Append(dst []byte, index uint64) []byte {
 // Code returns the code of an index.
 func (c *Codes) Code(index uint64) string { return string(c.Append(nil, index)) }
 
-// Index returns the index of a code; false for what is none.
+// Index returns the index of a code, or false if the code is malformed.
 func (c *Codes) Index(code string) (uint64, bool) {
 	if len(code) != CodeChars {
 		return 0, false

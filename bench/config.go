@@ -11,46 +11,44 @@ import (
 
 // Target is the system under test.
 type Target struct {
-	// Name says what it is: spawn, engine, bare, or an address.
+	// Name is spawn, engine, bare or an address.
 	Name string `json:"name"`
 	// Address is host:port; empty in process.
 	Address string      `json:"address,omitempty"`
 	Key     Credentials `json:"-"`
 	// Admin sets up and audits; nil for a target that redeems nothing.
 	Admin Admin `json:"-"`
-	// Engine is asked in process when there is no Address.
+	// Engine is called in process if Address is empty.
 	Engine *engine.Engine `json:"-"`
-	// Durability says in words what is durable when a success is answered.
+	// Durability describes the guarantee behind a successful response.
 	Durability string `json:"durability"`
-	// Version of the target, as far as it is known.
-	Version string `json:"version,omitempty"`
-	// Memory reads how many bytes of it are resident; nil where nobody can say.
+	Version    string `json:"version,omitempty"`
+	// Memory, if set, returns the resident size in bytes.
 	Memory func(ctx context.Context) (int64, error) `json:"-"`
-	// Dir is where its data is, to measure the device; empty where that is
-	// unknown.
+	// Dir is the data directory, if known. It is used to measure fdatasync latency.
 	Dir string `json:"dir,omitempty"`
 }
 
-// Config is a measurement.
+// Config configures a benchmark.
 type Config struct {
 	Scenario string
 	Target   Target
 	Load     Load
-	// Runs are repeated so that their spread is seen.
+	// Runs is the number of repetitions.
 	Runs int
-	// Codes of all runs together; 0 is the scenario's own number.
+	// Codes is the total across runs; 0 selects the scenario's default.
 	Codes uint64
-	// Limit is how often the one code of a flash sale may be used.
+	// Limit is the redemption limit of the flash sale code.
 	Limit int64
-	// Crowd is how many customers come for each of those uses.
+	// Crowd is the number of customers per available redemption.
 	Crowd int64
-	// People come to a flash sale Within so long; 0 for those of Limit and Crowd, in seconds.
+	// People and Within are a flash sale's customer count and arrival window. Zero selects the
+	// defaults.
 	People int64
 	Within time.Duration
-	// Zipf is the exponent by which some codes are hotter than others; 0 is
-	// uniform.
+	// Zipf is the skew exponent for code popularity; 0 is uniform.
 	Zipf float64
-	// Customers are as many as are named in turn; 0 names nobody.
+	// Customers is the number of customer IDs to cycle through; 0 omits the customer.
 	Customers uint64
 	// OrdersFile is the path of an order export that the orders scenario replays.
 	OrdersFile string
@@ -58,21 +56,20 @@ type Config struct {
 	BatchSize uint64
 	// Balance of every gift card.
 	Balance int64
-	// Times the highest load are offered by overload.
+	// Times is the overload rate as a multiple of peak throughput.
 	Times float64
-	// Impatient customers of overload do not wait for as long as they were told.
+	// Impatient makes overload clients ignore Retry-After.
 	Impatient bool
-	// Shares of the mixed scenario, by kind.
+	// Shares are the mixed scenario's weights by request kind.
 	Shares [kinds]float64
-	// Full asks for whole answers instead of minimal ones.
+	// Full requests full responses.
 	Full bool
-	// Portable takes the driver of a goroutine a connection.
+	// Portable selects the goroutine-per-connection driver.
 	Portable bool
-	// Seed of everything that is drawn.
-	Seed uint64
+	Seed     uint64
 	// Version of the generator.
 	Version string
-	// Live may be nil, and so may Say, which learns of each step.
+	// Live and Say report progress. Both may be nil.
 	Live *Live
 	Say  func(format string, args ...any)
 }

@@ -9,15 +9,14 @@ import (
 	"time"
 )
 
-// Device is what the disk of the data directory took to sync, before and after
-// the runs (B6). Nil where the directory is not known.
+// Device holds sync latencies before and after the runs (B6). They are nil if the data directory is
+// unknown.
 type Device struct {
 	Before *Fdatasync `json:"fdatasync_before,omitempty"`
 	After  *Fdatasync `json:"fdatasync_after,omitempty"`
 }
 
-// Fdatasync are the times of fdatasync after 4 KiB were appended, in
-// milliseconds.
+// Fdatasync is the latency of syncing a 4 KiB append, in milliseconds.
 type Fdatasync struct {
 	P50   float64 `json:"p50_ms"`
 	P99   float64 `json:"p99_ms"`
@@ -25,16 +24,13 @@ type Fdatasync struct {
 }
 
 const (
-	// probeWrites give a p99 of five samples beyond it, in some tenths of a second
-	// on a disk of servers.
+	// probeWrites leaves five samples above p99.
 	probeWrites = 500
-	// probeTime bounds them on a slow disk.
-	probeTime = 5 * time.Second
-	// probeBytes is a page, as a log appends.
-	probeBytes = 4 << 10
+	probeTime   = 5 * time.Second
+	probeBytes  = 4 << 10
 )
 
-// probe measures the device of a directory; nil without one.
+// probe returns nil if dir is empty.
 func probe(ctx context.Context, dir string) (_ *Fdatasync, err error) {
 	if dir == "" {
 		return nil, nil

@@ -7,26 +7,24 @@ import (
 	"time"
 )
 
-// Job is a load together with what is asked and in which language.
+// Job combines a load with its script and protocol.
 type Job struct {
 	Load Load
 	// Label names the run in the live view.
 	Label string
 	// Address of the target, host:port.
 	Address string
-	// Script and Protocol make what a lane works with. They are called once for
-	// each lane, before the run.
+	// Script and Protocol are called once per lane, before the run.
 	Script   func(lane int) Script
 	Protocol func() Protocol
 	// Live may be nil.
 	Live *Live
-	// Portable takes the driver of a goroutine a connection, where the loop is
-	// there too.
+	// Portable forces the goroutine-per-connection driver.
 	Portable bool
 }
 
-// Drive carries a load to a server and returns what was counted. An error means
-// that the run could not begin; what happens in it is counted.
+// Drive runs a job against a server. It returns an error only if the run cannot start; later
+// failures are tallied.
 func Drive(ctx context.Context, j *Job) (*Tally, error) {
 	if err := j.Load.Check(); err != nil {
 		return nil, err
@@ -42,7 +40,6 @@ func Drive(ctx context.Context, j *Job) (*Tally, error) {
 	return driveLoops(ctx, j, addr)
 }
 
-// lanes makes the lanes of a run.
 func (j *Job) lanes(n int) []*lane {
 	if j.Load.Requests > 0 {
 		n = min(n, int(min(j.Load.Requests, int64(n))))
@@ -59,7 +56,6 @@ func (j *Job) lanes(n int) []*lane {
 	return out
 }
 
-// together runs f for every lane and joins what they counted.
 func together(lanes []*lane, f func(i int, begun time.Time)) *Tally {
 	begun := time.Now()
 	done := make(chan struct{}, len(lanes))

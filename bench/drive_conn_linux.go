@@ -6,15 +6,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// connState is where a connection stands.
 type connState uint8
 
 const (
 	shutDown connState = iota
 	connecting
 	idle
-	waitingFor // an answer
-	toldToWait // idle, and not to be used for a while
+	waitingFor
+	toldToWait // idle until Retry-After elapses
 )
 
 // conn is one connection and the request on it.
@@ -22,22 +21,21 @@ type conn struct {
 	fd    int
 	slot  int32
 	state connState
-	// blocked says that the socket took only a part of out; the rest goes when it
-	// is writable.
+	// blocked is set after a partial write.
 	blocked bool
-	due     int64 // of the request under way
+	due     int64 // scheduled start of the in-flight request
 	sent    int64
-	since   int64 // the state is what it is
+	since   int64 // time of the last state change
 	op      Op
-	out     []byte // what is still to be written
-	buf     []byte // out's memory
-	in      []byte // what came of the answer
+	out     []byte // unwritten part of buf
+	buf     []byte
+	in      []byte // partial response
 }
 
-// readBytes fits the answer to a redemption; larger answers grow the buffer.
+// readBytes fits a redemption response. The buffer grows as needed.
 const readBytes = 8 << 10
 
-// connect begins to connect. A failure is tried again by the next sweep.
+// connect starts a non-blocking connect. The next sweep retries failures.
 func (l *loop) connect(c *conn, now int64) {
 	family := unix.AF_INET
 	if _, six := l.addr.(*unix.SockaddrInet6); six {
@@ -64,13 +62,12 @@ func (l *loop) connect(c *conn, now int64) {
 	}
 }
 
-// note counts an error that is no request's.
+// note counts an error unrelated to a request.
 func (l *loop) note(what string) { count(l.tally.Failures, []byte(what), 1) }
 
-// hangUp closes a connection.
 func (l *loop) hangUp(c *conn, now int64) {
 	if c.fd >= 0 {
-		_ = unix.Close(c.fd) // the request on it was judged by what was read
+		_ = unix.Close(c.fd) // does not affect the request's outcome
 		c.fd = -1
 	}
 	switch c.state {
@@ -86,7 +83,6 @@ func (l *loop) hangUp(c *conn, now int64) {
 	c.state, c.since, c.blocked, c.in = shutDown, now, false, c.in[:0]
 }
 
-// unfree takes a connection out of the free ones.
 func (l *loop) unfree(slot int32) {
 	for i, s := range l.free {
 		if s == slot {
@@ -96,13 +92,11 @@ func (l *loop) unfree(slot int32) {
 	}
 }
 
-// listen sets what epoll reports of a connection.
 func (l *loop) listen(c *conn, events uint32) bool {
 	event := unix.EpollEvent{Events: events, Fd: c.slot}
 	return unix.EpollCtl(l.poll, unix.EPOLL_CTL_MOD, c.fd, &event) == nil
 }
 
-// ready acts on what epoll reported.
 func (l *loop) ready(c *conn, events uint32) {
 	switch c.state {
 	case connecting:
@@ -137,7 +131,6 @@ func (l *loop) connected(c *conn) {
 	l.free = append(l.free, c.slot)
 }
 
-// send renders the request that c.op is and writes it.
 func (l *loop) send(c *conn, due int64) {
 	c.buf = l.protocol.AppendRequest(c.buf[:0], &c.op)
 	c.out, c.in = c.buf, c.in[:0]
@@ -170,8 +163,7 @@ func (l *loop) write(c *conn) {
 	}
 }
 
-// read takes what is there. One call is enough almost always, and what it leaves
-// is reported again.
+// read reads once; level-triggered epoll reports any remainder.
 func (l *loop) read(c *conn) {
 	if len(c.in) == cap(c.in) {
 		c.in = append(c.in, make([]byte, len(c.in))...)[:len(c.in)]
@@ -192,14 +184,13 @@ func (l *loop) read(c *conn) {
 	var reply Reply
 	used, err := l.protocol.ParseReply(c.in, &reply)
 	switch {
-	case err != nil || used > 0 && used < len(c.in): // we ask one thing at a time
+	case err != nil || used > 0 && used < len(c.in): // requests are not pipelined
 		l.fail(c, string(nameOfOdd))
 	case used > 0:
 		l.answered(c, &reply)
 	}
 }
 
-// answered judges an answer, and puts the connection to its next use.
 func (l *loop) answered(c *conn, r *Reply) {
 	now := l.now()
 	again := l.finish(&c.op, r, c.due, now)
@@ -207,7 +198,7 @@ func (l *loop) answered(c *conn, r *Reply) {
 		if again {
 			l.lose(&c.op, "closed between two steps", now, now)
 		}
-		l.hangUp(c, now-int64(reconnectAfter)) // not the server's refusal: at once
+		l.hangUp(c, now-int64(reconnectAfter)) // reconnect without backoff
 		l.connect(c, now)
 		return
 	}
@@ -231,15 +222,13 @@ func (l *loop) answered(c *conn, r *Reply) {
 	l.free = append(l.free, c.slot)
 }
 
-// fail gives up on a connection and on the request that it carries.
 func (l *loop) fail(c *conn, why string) {
 	now := l.now()
 	l.lose(&c.op, why, c.due, now)
 	l.hangUp(c, now)
 }
 
-// rawIO reads or writes without telling Go's scheduler: a non-blocking socket
-// returns at once, and the telling costs more than the call.
+// rawIO bypasses the scheduler, whose bookkeeping costs more than a non-blocking call.
 func rawIO(call uintptr, fd int, b []byte) (int, unix.Errno) {
 	n, _, errno := unix.RawSyscall(call, uintptr(fd), uintptr(unsafe.Pointer(unsafe.SliceData(b))), uintptr(len(b)))
 	if errno != 0 {

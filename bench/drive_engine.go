@@ -11,8 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// driveEngine carries a load to an engine of this process: each connection of the
-// load is a goroutine that calls it.
+// driveEngine runs a job in process, with one goroutine per connection.
 func driveEngine(ctx context.Context, j *Job, e *engine.Engine, s *Shape) (*Tally, error) {
 	if err := j.Load.Check(); err != nil {
 		return nil, err
@@ -22,7 +21,7 @@ func driveEngine(ctx context.Context, j *Job, e *engine.Engine, s *Shape) (*Tall
 	return driveCallers(ctx, j, func() (caller, error) { return &engineCaller{engine: e, shape: s, call0: e.Default()}, nil })
 }
 
-// engineCaller asks an engine directly. Its requests are built once and patched.
+// engineCaller calls an engine directly, reusing its requests.
 type engineCaller struct {
 	engine *engine.Engine
 	shape  *Shape
@@ -91,7 +90,6 @@ func (c *engineCaller) key(n uint64) string {
 	return string(c.text)
 }
 
-// fill makes r the request for one item of op.
 func (c *engineCaller) fill(r *wire.RedeemRequest, op *Op, item uint64) {
 	if len(r.Redeemables) == 0 {
 		c.order.Amount = wire.Some(c.shape.Amount)
@@ -111,7 +109,6 @@ func (c *engineCaller) fill(r *wire.RedeemRequest, op *Op, item uint64) {
 	}
 }
 
-// judge reads the answer to one redemption.
 func (c *engineCaller) judge(op *Op, v *Verdict, err error, item int) {
 	if err != nil || len(c.answer.Redemptions) != 1 {
 		c.judgeError(op, v, err)

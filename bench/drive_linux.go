@@ -12,7 +12,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// driveLoops runs one loop a thread.
 func driveLoops(ctx context.Context, j *Job, addr *net.TCPAddr) (*Tally, error) {
 	lanes := j.lanes(j.Load.Threads)
 	loops := make([]*loop, len(lanes))
@@ -29,23 +28,21 @@ func driveLoops(ctx context.Context, j *Job, addr *net.TCPAddr) (*Tally, error) 
 	return together(lanes, func(i int, begun time.Time) { loops[i].run(ctx, begun) }), nil
 }
 
-// loop drives the connections of one lane from one thread: raw non-blocking
-// sockets behind an epoll, one request under way on each. A goroutine a
-// connection would cost as much as the server it measures (B7).
+// loop drives a lane's non-blocking sockets with epoll, one request in flight on each. A goroutine
+// per connection would use as much CPU as the server (B7).
 type loop struct {
 	*lane
 	addr  unix.Sockaddr
 	poll  int
 	conns []conn
-	free  []int32 // connections without a request, last in, first out
+	free  []int32 // idle connections, LIFO
 	begun time.Time
 	down  int // connections that are not open
-	busy  int // requests under way
+	busy  int // requests in flight
 	swept int64
 	event []unix.EpollEvent
 }
 
-// eventsMax is how many connections one call of epoll reports.
 const eventsMax = 256
 
 // newLoop opens all connections; they are ready when it returns.
@@ -81,8 +78,7 @@ func sockaddr(a *net.TCPAddr) unix.Sockaddr {
 // now is the time since the start.
 func (l *loop) now() int64 { return int64(time.Since(l.begun)) }
 
-// run carries the load until its end, or until ctx ends, which leaves what is
-// under way unfinished.
+// run drives the load until it ends or ctx is done.
 func (l *loop) run(ctx context.Context, begun time.Time) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
@@ -109,8 +105,7 @@ func (l *loop) run(ctx context.Context, begun time.Time) {
 	l.shut()
 }
 
-// feed gives requests to free connections: arrivals that are due, and in a closed
-// loop connections that were opened again.
+// feed sends due requests on free connections.
 func (l *loop) feed(now int64) {
 	if l.pacer != nil {
 		l.arrive(now)
@@ -126,8 +121,6 @@ func (l *loop) feed(now int64) {
 	}
 }
 
-// pause is how long the loop may sleep: until an arrival is due, at most until
-// the next sweep.
 func (l *loop) pause(now int64) time.Duration {
 	wait := int64(sweepEvery)
 	if l.pacer != nil && !l.pacer.over() {
@@ -136,7 +129,6 @@ func (l *loop) pause(now int64) time.Duration {
 	return time.Duration(wait)
 }
 
-// turn waits for answers and reads them.
 func (l *loop) turn(wait time.Duration) {
 	n, errno := epollWait(l.poll, l.event, wait)
 	if errno != 0 && errno != unix.EINTR {
@@ -147,13 +139,11 @@ func (l *loop) turn(wait time.Duration) {
 	}
 }
 
-// epollWait sleeps with the precision of the clock: epoll_wait's milliseconds
-// would be the latency of an open loop. Kernels before 5.11 have only those.
+// epollWait uses a nanosecond timeout where available (Linux 5.11), since millisecond rounding
+// would dominate open-loop latency.
 //
-// Go's scheduler is not told. It would take the processor away, and its monitor
-// would wake up for every request of a slow open loop: that doubled the processor
-// time of a request at 1,000 a second. When the scheduler needs us, as for a garbage
-// collection, it sends the thread a signal, and epoll returns with EINTR.
+// It bypasses the scheduler, whose handoff and sysmon wakeups double the CPU cost at 1,000
+// requests/s. Preemption signals still interrupt it with EINTR.
 func epollWait(poll int, events []unix.EpollEvent, wait time.Duration) (int, unix.Errno) {
 	ts := unix.NsecToTimespec(int64(wait))
 	n, _, errno := unix.RawSyscall6(unix.SYS_EPOLL_PWAIT2, uintptr(poll), uintptr(unsafe.Pointer(&events[0])),
@@ -168,8 +158,7 @@ func epollWait(poll int, events []unix.EpollEvent, wait time.Duration) (int, uni
 	return int(n), 0
 }
 
-// sweep gives up on answers that do not come, opens connections again, and shows
-// the counters.
+// sweep times out requests, reconnects and publishes counters.
 func (l *loop) sweep(now int64) {
 	l.swept = now
 	for i := range l.conns {
@@ -189,7 +178,6 @@ func (l *loop) sweep(now int64) {
 	l.publish(now, l.busy)
 }
 
-// giveUp counts what is still under way.
 func (l *loop) giveUp() {
 	for i := range l.conns {
 		if c := &l.conns[i]; c.state == waitingFor {
@@ -199,7 +187,6 @@ func (l *loop) giveUp() {
 	l.close(l.now())
 }
 
-// shut closes every descriptor.
 func (l *loop) shut() {
 	for i := range l.conns {
 		l.hangUp(&l.conns[i], 0)

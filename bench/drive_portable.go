@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// drivePortable carries a load with a goroutine a connection. It counts as the
-// loop does and costs several times as much, so it is for systems without epoll.
+// drivePortable uses a goroutine per connection, at several times the cost of the epoll driver.
 func drivePortable(ctx context.Context, j *Job, addr *net.TCPAddr) (*Tally, error) {
 	return driveCallers(ctx, j, func() (caller, error) {
 		c := &netCaller{addr: addr.String(), timeout: j.Load.Timeout, protocol: j.Protocol()}
@@ -16,14 +15,13 @@ func drivePortable(ctx context.Context, j *Job, addr *net.TCPAddr) (*Tally, erro
 	})
 }
 
-// caller carries one request at a time.
+// caller sends one request at a time.
 type caller interface {
 	// call returns the verdict; v was reset.
 	call(ctx context.Context, op *Op, v *Verdict)
 	close()
 }
 
-// shared is a lane that several goroutines use.
 type shared struct {
 	mu sync.Mutex
 	*lane
@@ -31,8 +29,7 @@ type shared struct {
 	busy int
 }
 
-// callerLanes is how many lanes callers share: so few that their histograms stay
-// in the cache, so many that nobody waits for a lock.
+// callerLanes balances histogram cache footprint against lock contention.
 const callerLanes = 4
 
 // driveCallers runs a goroutine for each connection of the load.
@@ -77,7 +74,7 @@ func (s *shared) run(ctx context.Context, begun time.Time, callers []caller) {
 	s.close(int64(time.Since(begun)))
 }
 
-// pace lets arrivals in when they are due, and shows the counters.
+// pace enqueues due arrivals and publishes counters.
 func (s *shared) pace(ctx context.Context, begun time.Time, stopped chan struct{}) {
 	defer close(stopped)
 	timer := time.NewTimer(0)
@@ -115,7 +112,6 @@ func (s *shared) pace(ctx context.Context, begun time.Time, stopped chan struct{
 	}
 }
 
-// serve is one connection: it asks until nothing is left.
 func (s *shared) serve(ctx context.Context, begun time.Time, c caller) {
 	defer c.close()
 	var op Op
@@ -159,7 +155,6 @@ func (s *shared) serve(ctx context.Context, begun time.Time, c caller) {
 	}
 }
 
-// netCaller is a caller with a connection.
 type netCaller struct {
 	addr     string
 	timeout  time.Duration
@@ -175,7 +170,7 @@ func (c *netCaller) dial() (err error) {
 
 func (c *netCaller) close() {
 	if c.conn != nil {
-		_ = c.conn.Close() // what was on it is judged already
+		_ = c.conn.Close() // the outcome is already recorded
 		c.conn = nil
 	}
 }
@@ -199,7 +194,7 @@ func (c *netCaller) call(_ context.Context, op *Op, v *Verdict) {
 	}
 }
 
-// exchange sends a request and reads its answer, or says why there is none.
+// exchange performs a round trip and returns the failure reason, if any.
 func (c *netCaller) exchange(op *Op, r *Reply) string {
 	if err := c.conn.SetDeadline(time.Now().Add(c.timeout)); err != nil {
 		return "deadline"
@@ -232,5 +227,4 @@ func (c *netCaller) exchange(op *Op, r *Reply) string {
 	}
 }
 
-// readBytesMin is the least room that a read is given.
 const readBytesMin = 1 << 10

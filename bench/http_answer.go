@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The parts of an answer that are searched for.
 var (
 	endOfHeader   = []byte("\r\n\r\n")
 	contentLength = []byte("\nContent-Length: ")
@@ -31,8 +30,7 @@ var (
 
 var errNoHTTP = errors.New("not an HTTP/1.1 response with a Content-Length")
 
-// ParseReply finds one answer. Headers are looked for as the usual servers write
-// them, and only otherwise without regard to case.
+// ParseReply parses one response. Canonical header names take the fast path.
 func (h *HTTP) ParseReply(in []byte, r *Reply) (int, error) {
 	end := bytes.Index(in, endOfHeader)
 	if end < 0 {
@@ -95,8 +93,7 @@ func decimal(text []byte) (n int, ok bool) {
 	return n, true
 }
 
-// Judge reads an answer. A success is one that says so and names what it made
-// (B3).
+// Judge classifies a response (B3).
 func (h *HTTP) Judge(op *Op, r *Reply, v *Verdict) {
 	switch {
 	case r.Status == 200 && op.Kind == Batch:
@@ -114,8 +111,7 @@ func (h *HTTP) Judge(op *Op, r *Reply, v *Verdict) {
 	}
 }
 
-// judgeRedemption reads the answer to one redemption: the first id in it is the
-// redemption's.
+// judgeRedemption relies on the redemption's ID being the first in the body.
 func (h *HTTP) judgeRedemption(body []byte, item int, v *Verdict) bool {
 	id := valueAfter(body, idField)
 	if len(id) == 0 || !bytes.Contains(body, successField) {
@@ -137,7 +133,6 @@ func (h *HTTP) judgeRedemption(body []byte, item int, v *Verdict) bool {
 	return true
 }
 
-// judgeBatch reads one result after the other.
 func (h *HTTP) judgeBatch(op *Op, body []byte, v *Verdict) {
 	var none []byte
 	items := 0
@@ -164,8 +159,7 @@ func (h *HTTP) judgeBatch(op *Op, body []byte, v *Verdict) {
 	}
 }
 
-// nextItem finds where the status of the next result begins: a number, unlike
-// the status of an order. -1 when there is none.
+// nextItem returns the offset of the next numeric status, or -1. Order statuses are strings.
 func nextItem(body []byte) int {
 	for from := 0; ; {
 		at := bytes.Index(body[from:], itemField)
@@ -179,7 +173,6 @@ func nextItem(body []byte) int {
 	}
 }
 
-// judgeError tells a refusal from what was not done and from what is unknown.
 func (h *HTTP) judgeError(k Kind, r *Reply, v *Verdict) {
 	key := valueAfter(r.Body, keyField)
 	switch {
@@ -192,8 +185,7 @@ func (h *HTTP) judgeError(k Kind, r *Reply, v *Verdict) {
 	}
 }
 
-// classOf remembers what the table of errors says, so that a flood of refusals
-// costs the loop no allocation.
+// classOf caches classOfKey to avoid allocating.
 func (h *HTTP) classOf(key []byte) Class {
 	class, known := h.errors[string(key)]
 	if !known {
@@ -205,7 +197,7 @@ func (h *HTTP) classOf(key []byte) Class {
 	return class
 }
 
-// classOfKey is the class of an answer that says that nothing was done.
+// classOfKey classifies an error whose request had no effect.
 func classOfKey(key string) Class {
 	info, known := wire.Lookup(key)
 	switch {
@@ -217,8 +209,7 @@ func classOfKey(key string) Class {
 	return Failed
 }
 
-// valueAfter returns the string that begins after a field. None of those asked
-// for can hold a quote.
+// valueAfter returns the string after field, which must not contain quotes.
 func valueAfter(body, field []byte) []byte {
 	at := bytes.Index(body, field)
 	if at < 0 {

@@ -23,7 +23,7 @@ type HTTP struct {
 	errors    map[string]Class // by key
 }
 
-// Credentials are a server key.
+// Credentials identify an API key.
 type Credentials struct{ AppID, AppToken string }
 
 // NewHTTP prepares requests to a host for a shape.
@@ -59,7 +59,7 @@ func NewHTTP(host string, key Credentials, s *Shape) *HTTP {
 	return h
 }
 
-// The holes of a stencil: what the API would never take for itself.
+// Template placeholders use bytes that are invalid in requests.
 const (
 	holeCode    = "\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01"
 	holeCredits = "\x03\x03\x03"
@@ -68,7 +68,7 @@ const (
 func holeCustomer(s *Shape) string { return strings.Repeat("\x02", len(s.AppendCustomer(nil, 0))) }
 func holeKey(s *Shape) string      { return strings.Repeat("\x04", len(s.KeyPrefix)+keyDigits) }
 
-// Credits have the width of their hole.
+// Credits must have three digits to fit their placeholder.
 const creditsMin, creditsMax = 100, 999
 
 func requestBody(s *Shape, more string) string {
@@ -83,11 +83,10 @@ func requestBody(s *Shape, more string) string {
 	return body + more + "}"
 }
 
-// stencil is a request with holes of fixed width, so that rendering is a copy
-// and a few stores.
+// stencil has fixed-width placeholders, so rendering is a copy and a few stores.
 type stencil struct {
 	text                         []byte
-	code, key, customer, credits int // offsets; -1 where there is no such hole
+	code, key, customer, credits int // offsets; -1 if absent
 }
 
 func newStencil(s *Shape, text string) stencil {

@@ -2,9 +2,7 @@ package bench
 
 import "time"
 
-// lane is what one thread of a driver works with: the script, the protocol, the
-// counters, and in an open loop the arrivals. It knows no sockets, so that every
-// driver counts alike. It is not safe for concurrent use.
+// lane is the transport-independent state of one driver thread. It is not safe for concurrent use.
 type lane struct {
 	load     *Load
 	script   Script
@@ -15,7 +13,7 @@ type lane struct {
 	pacer    *pacer // nil in a closed loop
 	waiting  waiting
 	ranOut   bool
-	left     int64 // requests of a closed loop that may still begin; -1 without end
+	left     int64 // remaining closed-loop requests; -1 if unlimited
 	verdict  Verdict
 }
 
@@ -45,9 +43,7 @@ func (a *lane) arrive(now int64) {
 	}
 }
 
-// begin takes the next request for a free connection: in an open loop the one
-// that waits longest, in a closed one the next at once. It says when that was
-// due. False when nothing is to be sent now.
+// begin fills op with the next request and returns its scheduled start, or false if none is due.
 func (a *lane) begin(op *Op, now int64) (due int64, ok bool) {
 	if a.ranOut {
 		return 0, false
@@ -76,13 +72,13 @@ func (a *lane) begin(op *Op, now int64) (due int64, ok bool) {
 		if a.pacer == nil {
 			a.tally.Scheduled++
 		} else {
-			_ = a.tally.SentLate.RecordValue(min(now-due, latencyMax)) // within its range by that
+			_ = a.tally.SentLate.RecordValue(min(now-due, latencyMax)) // clamped to the valid range
 		}
 	}
 	return due, true
 }
 
-// next is the arrival that waits longest and has not lost its patience.
+// next dequeues the oldest arrival, dropping those older than Load.Patience.
 func (a *lane) next(now int64) (due int64, ok bool) {
 	for due, ok = a.waiting.pop(); ok && a.load.Patience > 0 && now-due > int64(a.load.Patience); due, ok = a.waiting.pop() {
 		if a.tally.measured(due) {
@@ -92,18 +88,16 @@ func (a *lane) next(now int64) (due int64, ok bool) {
 	return due, ok
 }
 
-// finish judges an answer and counts it. True when the connection goes on with
-// the same op.
+// finish records a response and reports whether the script has a follow-up request.
 func (a *lane) finish(op *Op, r *Reply, due, now int64) bool {
 	a.verdict.reset()
 	a.protocol.Judge(op, r, &a.verdict)
 	return a.settle(op, due, now)
 }
 
-// lose counts a request that got no answer.
 func (a *lane) lose(op *Op, why string, due, now int64) {
 	a.verdict.lost(op.Kind, why)
-	_ = a.settle(op, due, now) // nothing follows what was lost
+	_ = a.settle(op, due, now) // a lost request has no follow-up
 }
 
 func (a *lane) settle(op *Op, due, now int64) bool {
@@ -119,7 +113,6 @@ func (a *lane) settle(op *Op, due, now int64) bool {
 	return true
 }
 
-// over reports that no request will begin any more.
 func (a *lane) over(now int64) bool {
 	switch {
 	case a.ranOut:
@@ -130,12 +123,10 @@ func (a *lane) over(now int64) bool {
 	return a.left == 0 || now >= int64(a.load.WarmUp+a.load.Duration)
 }
 
-// hopeless reports that what is still open at now is given up.
 func (a *lane) hopeless(now int64) bool {
 	return now >= int64(a.load.WarmUp+a.load.Duration+a.load.Grace)
 }
 
-// close counts what was never sent and publishes the rest.
 func (a *lane) close(now int64) {
 	for due, ok := a.waiting.pop(); ok; due, ok = a.waiting.pop() {
 		if a.tally.measured(due) {
@@ -145,7 +136,6 @@ func (a *lane) close(now int64) {
 	a.publish(now, 0)
 }
 
-// publish shows the counters to whoever looks on.
 func (a *lane) publish(now int64, inFlight int) {
 	if a.show != nil {
 		a.show.add(&a.shown, time.Duration(now), a.waiting.count, inFlight)

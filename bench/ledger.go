@@ -2,9 +2,8 @@ package bench
 
 import "github.com/cespare/xxhash/v2"
 
-// Ledger is what a lane was told: every acknowledged redemption and every change
-// whose outcome it does not know. The audit compares it with what is there. It is
-// not safe for concurrent use.
+// Ledger records a lane's acknowledged redemptions and unknown outcomes for the audit. It is not
+// safe for concurrent use.
 type Ledger struct {
 	uses     chunks[use]
 	undone   chunks[use] // rolled back, acknowledged
@@ -20,7 +19,7 @@ type use struct {
 	amount int64  // taken from a gift card
 }
 
-// Pending is a change without an answer. It can be asked for again.
+// Pending is a write with an unknown outcome.
 type Pending struct {
 	Op Op
 	// ID is the redemption of a rollback.
@@ -33,7 +32,6 @@ func (l *Ledger) acknowledged(op *Op, v *Verdict) {
 	}
 }
 
-// pending remembers a change that may have happened.
 func (l *Ledger) pending(op Op) {
 	if len(l.Unknowns) >= unknownsMax {
 		l.Overflow++
@@ -44,7 +42,6 @@ func (l *Ledger) pending(op Op) {
 	l.Unknowns = append(l.Unknowns, p)
 }
 
-// note books what became of op.
 func (l *Ledger) note(op *Op, v *Verdict) {
 	switch {
 	case v.Class == Succeeded && op.Kind.redeems():
@@ -63,19 +60,16 @@ func (l *Ledger) note(op *Op, v *Verdict) {
 	}
 }
 
-// item is one redemption of a batch, as it would be asked for alone.
 func (op *Op) item(i int) Op {
 	return Op{Kind: Redeem, Code: op.Code + uint64(i), Key: op.Key + uint64(i), Customer: op.Customer, Credits: op.Credits}
 }
 
-// chunks is a list that grows without moving what it has: doubling a slice of
-// megabytes would stop the loop for milliseconds.
+// chunks is an append-only list. Growing one large slice would stall the loop for milliseconds.
 type chunks[T any] struct {
 	full [][]T
 	last []T
 }
 
-// chunkLen is some hundred KiB of uses.
 const chunkLen = 8 << 10
 
 func (c *chunks[T]) add(v T) {
@@ -88,7 +82,6 @@ func (c *chunks[T]) add(v T) {
 	c.last = append(c.last, v)
 }
 
-// each calls f with everything, in order.
 func (c *chunks[T]) each(f func(T)) {
 	for _, chunk := range c.full {
 		for _, v := range chunk {

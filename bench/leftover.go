@@ -12,16 +12,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Leftover is what a measurement has left on a server.
+// Leftover describes the data that a benchmark left on a server.
 type Leftover struct {
-	// Name begins the names of its campaigns and customers (Name).
+	// Name is the prefix of its campaign and customer names.
 	Name      string `json:"name"`
 	Campaigns int    `json:"campaigns"`
 	Codes     int64  `json:"codes"`
 	Customers int    `json:"customers"`
-	// Redemptions are those of its campaigns, with the rollbacks. Nothing deletes them.
+	// Redemptions includes rollbacks. They cannot be deleted.
 	Redemptions int64 `json:"redemptions"`
-	// Owed is what its gift cards hold, in minor units by currency.
+	// Owed is the outstanding gift card liability, in minor units by currency.
 	Owed map[string]int64 `json:"owed,omitempty"`
 	// Delete is the command that deletes it.
 	Delete string `json:"delete,omitempty"`
@@ -29,10 +29,10 @@ type Leftover struct {
 	campaignIDs, customerIDs []string
 }
 
-// nameForm is that of Name: a part of one would delete what others have left, and more.
+// nameForm rejects partial names, which could delete unrelated data.
 var nameForm = regexp.MustCompile(`^b[0-9a-f]{8}$`)
 
-// FindLeftover asks a server what the measurement of a name has left there.
+// FindLeftover finds the data left by the named benchmark.
 func FindLeftover(ctx context.Context, c *client.Client, name string) (*Leftover, error) {
 	if !nameForm.MatchString(name) {
 		return nil, fmt.Errorf("%q is not a benchmark name such as %s", name, Name(1))
@@ -45,7 +45,6 @@ func FindLeftover(ctx context.Context, c *client.Client, name string) (*Leftover
 	return l, l.findCustomers(ctx, c, first)
 }
 
-// newestFirst are the largest pages of a list.
 func newestFirst(cursor string) client.Page {
 	return client.Page{Limit: listPage, Order: "-created_at", Cursor: cursor}
 }
@@ -70,7 +69,6 @@ func (l *Leftover) findCampaigns(ctx context.Context, c *client.Client) (first w
 	return first, nil
 }
 
-// take counts a campaign and what it has.
 func (l *Leftover) take(ctx context.Context, c *client.Client, found *wire.Campaign) error {
 	l.Campaigns++
 	l.Codes += found.VouchersCount
@@ -96,7 +94,6 @@ func (l *Leftover) take(ctx context.Context, c *client.Client, found *wire.Campa
 	return nil
 }
 
-// findCustomers looks for them among all who are not older than the first campaign.
 func (l *Leftover) findCustomers(ctx context.Context, c *client.Client, since wire.Time) error {
 	for cursor, more := "", true; more; {
 		list, err := c.Customers(ctx, client.CustomerQuery{Page: newestFirst(cursor)})
@@ -115,11 +112,11 @@ func (l *Leftover) findCustomers(ctx context.Context, c *client.Client, since wi
 	return nil
 }
 
-// deleters delete customers at once: each waits for the disk.
+// Deletions run concurrently because each waits for a sync.
 const deleters = 32
 
-// Remove deletes the customers, and the campaigns with their codes and what these hold.
-// Campaigns go last: the customers are found by their time.
+// Remove deletes the customers, campaigns and codes. Campaigns go last because FindLeftover uses
+// their creation time to find customers.
 func (l *Leftover) Remove(ctx context.Context, c *client.Client) error {
 	next := make(chan string)
 	failed := make([]error, deleters)

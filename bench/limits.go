@@ -4,39 +4,29 @@ import "time"
 
 // The bounds of a run (B8).
 const (
-	// ConnectionsMax is what one server takes from one address.
+	// ConnectionsMax is the server's per-address limit.
 	ConnectionsMax = 4096
-	// ThreadsMax keeps the generator from taking the machine: more threads than
-	// this no small machine has cores for.
+	// ThreadsMax keeps the generator from monopolizing the CPUs.
 	ThreadsMax = 16
 	// CodesMax is the largest set of codes; they are computed, not stored.
 	CodesMax = 100_000_000
 	// RunsMax bounds the columns of a report.
 	RunsMax = 100
-	// waitingMax bounds the arrivals that wait for a connection, in all lanes
-	// together: forty seconds at 100,000 a second.
+	// waitingMax bounds queued arrivals across all lanes: 40 seconds at 100,000/s.
 	waitingMax = 4 << 20
-	// unknownsMax bounds the changes without an answer that a lane keeps for the
-	// audit: a server killed under 4,096 connections leaves one each, and may be
-	// killed some hundred times.
+	// unknownsMax bounds unknown outcomes per lane: about 100 crashes with 4,096 connections.
 	unknownsMax = 1 << 19
-	// namesMax bounds refusals and errors that are counted by name; the rest is
-	// counted together.
+	// namesMax bounds distinct error names. Others share one counter.
 	namesMax = 64
-	// answerBytesMax bounds one answer: a page of a list with full redemptions.
+	// answerBytesMax fits a list page of full redemptions.
 	answerBytesMax = 4 << 20
-	// secondsMax bounds a run, and with it the slots of its course over time.
-	secondsMax = 24 * 60 * 60
+	secondsMax     = 24 * 60 * 60
 )
 
 const (
-	// slotWidth is the grain of the course over time.
-	slotWidth = 100 * time.Millisecond
-	// sweepEvery is how often connections are looked at for answers that do not
-	// come, and counters shown to whoever looks on.
-	sweepEvery = 50 * time.Millisecond
-	// reconnectAfter spaces attempts to connect to a server that refuses.
+	// slotWidth is the resolution of the throughput timeline.
+	slotWidth      = 100 * time.Millisecond
+	sweepEvery     = 50 * time.Millisecond
 	reconnectAfter = 50 * time.Millisecond
-	// connectTimeout bounds the connecting before a run.
 	connectTimeout = 10 * time.Second
 )

@@ -5,14 +5,14 @@ import (
 	"time"
 )
 
-// Live is what a run in progress shows. Lanes add to it some twenty times a
-// second; whoever draws reads it at any pace. It is safe for concurrent use.
+// Live tracks a run's progress. Lanes update it about 20 times per second. It is safe for
+// concurrent use.
 type Live struct {
 	mu   sync.Mutex
 	view LiveView // guarded by mu
 }
 
-// LiveView is one look at a run.
+// LiveView is a snapshot of a run's progress.
 type LiveView struct {
 	Label   string
 	Elapsed time.Duration
@@ -21,16 +21,14 @@ type LiveView struct {
 	Classes [classes]int64
 	// Units counts acknowledged redemptions.
 	Units int64
-	// Waiting is the length of the queue when a lane last looked, InFlight the
-	// requests under way.
+	// Waiting and InFlight are from the lane that reported last.
 	Waiting, InFlight int
-	// Mean and Max latency since the last look.
+	// Mean and Max are latencies since the previous Look.
 	Mean, Max time.Duration
 
 	sum, n int64
 }
 
-// shownCounters gather in a lane between two publications.
 type shownCounters struct {
 	classes      [classes]int64
 	units        int64
@@ -45,7 +43,6 @@ func (s *shownCounters) add(v *Verdict, latency int64) {
 	s.most = max(s.most, latency)
 }
 
-// start begins a run.
 func (l *Live) start(label string, total time.Duration) {
 	if l == nil {
 		return
@@ -69,7 +66,7 @@ func (l *Live) add(s *shownCounters, elapsed time.Duration, waiting, inFlight in
 	l.view.Waiting, l.view.InFlight = waiting, inFlight
 }
 
-// Look returns the state, with latencies since the last look.
+// Look returns a snapshot and resets the latency statistics.
 func (l *Live) Look() LiveView {
 	l.mu.Lock()
 	defer l.mu.Unlock()

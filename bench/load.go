@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// Arrivals is how the requests of an open loop are spread over time.
+// Arrivals is the arrival process of an open loop.
 type Arrivals uint8
 
-// The arrivals.
+// Arrival processes.
 const (
 	// Poisson arrivals are independent of each other, as customers are.
 	Poisson Arrivals = iota
-	// Constant arrivals keep one distance.
+	// Constant arrivals are evenly spaced.
 	Constant
 	// Bursts come BurstSize at once, with the same mean rate.
 	Bursts
@@ -34,40 +34,37 @@ func ParseArrivals(name string) (Arrivals, error) {
 	return 0, fmt.Errorf("arrivals: %q must be poisson, constant or burst", name)
 }
 
-// Load says how requests come.
+// Load describes the request rate and concurrency.
 type Load struct {
 	// Connections to the target, or callers in process, all lanes together.
 	Connections int
 	// Threads of the generator, one loop each.
 	Threads int
-	// Rate is the mean of arrivals a second; 0 is a closed loop, in which every
-	// connection asks as soon as it was answered.
+	// Rate is the mean arrival rate per second; 0 selects a closed loop.
 	Rate float64
 	// Arrivals and BurstSize shape an open loop.
 	Arrivals  Arrivals
 	BurstSize int
-	// Requests ends the arrivals after so many; 0 is until Duration.
+	// Requests limits the number of arrivals; 0 is unlimited.
 	Requests int64
 	// WarmUp comes first and is not measured (B5).
 	WarmUp, Duration time.Duration
-	// Timeout is how long an answer may take before the connection is given up.
+	// Timeout bounds the wait for a response, after which the connection is closed.
 	Timeout time.Duration
-	// Grace is how long the arrivals that are due at the end may still be served.
+	// Grace is the time allowed to drain requests after Duration.
 	Grace time.Duration
-	// Patience is how long an arrival waits for a free connection before it goes away,
-	// and is counted as dropped; 0 is for ever.
+	// Patience is the longest wait for a connection before an arrival is dropped; 0 is unlimited.
 	Patience time.Duration
-	// RetryAfter is how long a connection is left alone whose request was shed, as its
-	// answer asks for; 0 makes it ask again at once.
+	// RetryAfter is a connection's backoff after a shed request; 0 disables it.
 	RetryAfter time.Duration
 	// Seed of the arrivals.
 	Seed uint64
 }
 
-// Open reports an open loop.
+// Open reports whether the load is an open loop.
 func (l *Load) Open() bool { return l.Rate > 0 }
 
-// Check finds what cannot be run.
+// Check validates the load.
 func (l *Load) Check() error {
 	var errs []error
 	if l.Connections < 1 || l.Connections > ConnectionsMax {

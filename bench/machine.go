@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Machine is where a measurement was made.
+// Machine describes the benchmark host.
 type Machine struct {
 	CPU        string `json:"cpu"`
 	Cores      int    `json:"cores"`
@@ -19,7 +19,6 @@ type Machine struct {
 	GOMAXPROCS int    `json:"gomaxprocs"`
 }
 
-// thisMachine asks the system. A value that it does not know stays "unknown" or 0.
 func thisMachine() Machine {
 	m := Machine{
 		CPU: "unknown", Cores: runtime.NumCPU(), Kernel: kernel(), OS: runtime.GOOS + "/" + runtime.GOARCH,

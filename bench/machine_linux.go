@@ -7,7 +7,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// hasLoop says that the epoll loop is built in.
 const hasLoop = true
 
 func kernel() string {
@@ -18,7 +17,6 @@ func kernel() string {
 	return unix.ByteSliceToString(u.Sysname[:]) + " " + unix.ByteSliceToString(u.Release[:])
 }
 
-// processorTime is what this process took so far.
 func processorTime() time.Duration {
 	var u unix.Rusage
 	if err := unix.Getrusage(unix.RUSAGE_SELF, &u); err != nil {

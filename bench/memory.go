@@ -5,13 +5,10 @@ import (
 	"time"
 )
 
-// memoryEvery is how often the target's memory is looked at while it works, and once
-// more at the end. A server takes some milliseconds to tell its metrics: one look a
-// second would be seen in the latency of one answer in a thousand.
+// memoryEvery is long because a scrape takes milliseconds; one per second would affect p99.9.
 const memoryEvery = 5 * time.Second
 
-// watchMemory looks at the memory of the target until stop is called, which returns
-// the most of it in MiB; 0 where nobody can say.
+// watchMemory samples the target's memory. stop returns the peak in MiB, or 0 if unavailable.
 func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
 	if b.Target.Memory == nil {
 		return func() float64 { return 0 }
@@ -23,7 +20,7 @@ func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
 		peak := int64(0)
 		for last := false; ; {
 			one, cancel := context.WithTimeout(ctx, memoryEvery)
-			if n, err := b.Target.Memory(one); err == nil { // an overloaded target may not say
+			if n, err := b.Target.Memory(one); err == nil { // may fail under overload
 				peak = max(peak, n)
 			}
 			cancel()

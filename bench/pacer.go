@@ -2,15 +2,14 @@ package bench
 
 import "math/rand/v2"
 
-// pacer says when the arrivals of a lane's open loop are due, in nanoseconds
-// since the start. It never looks at a clock.
+// pacer schedules open-loop arrivals, in nanoseconds since the start. It reads no clock.
 type pacer struct {
 	load    *Load
 	rng     *rand.Rand
 	mean    float64 // nanoseconds between arrivals
 	exact   float64 // of the next arrival
-	ofBurst int     // of the present burst, already given
-	left    int64   // -1 is without end
+	ofBurst int     // arrivals issued in this burst
+	left    int64   // -1 if unlimited
 	end     int64
 }
 
@@ -25,15 +24,12 @@ func newPacer(l *Load) *pacer {
 	return p
 }
 
-// over reports that no arrival is left.
 func (p *pacer) over() bool { return p.left == 0 || int64(p.exact) >= p.end }
 
-// next is when the next arrival is due.
 func (p *pacer) next() int64 { return int64(p.exact) }
 
-// take consumes the next arrival and returns when it was due. The sum is kept
-// in floating point: a rounded distance of 13,333 ns would be 0.0025 % off, and
-// 75,000 a second would be 2 more.
+// take consumes the next arrival and returns its due time. Floating point avoids accumulating
+// rounding error.
 func (p *pacer) take() int64 {
 	due := int64(p.exact)
 	if p.left > 0 {
@@ -53,8 +49,7 @@ func (p *pacer) take() int64 {
 	return due
 }
 
-// waiting is the queue of arrivals for which no connection was free, in order. A
-// ring that grows up to its bound.
+// waiting is a bounded, growable ring of arrivals waiting for a connection.
 type waiting struct {
 	ring  []int64
 	head  int
@@ -62,7 +57,6 @@ type waiting struct {
 	max   int
 }
 
-// push keeps an arrival; false when the queue is full.
 func (w *waiting) push(due int64) bool {
 	if w.count == len(w.ring) {
 		if w.count >= w.max {
@@ -82,7 +76,6 @@ func (w *waiting) push(due int64) bool {
 	return true
 }
 
-// pop returns the arrival that waits longest.
 func (w *waiting) pop() (int64, bool) {
 	if w.count == 0 {
 		return 0, false

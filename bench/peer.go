@@ -11,60 +11,55 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// Caller carries one request at a time to a system that has a driver of its own.
-// Each is used by one goroutine.
+// Caller sends requests through a system's own client. Each is used by one goroutine.
 type Caller interface {
-	// Call judges the answer to op into v, which was reset.
+	// Call sends op and classifies the response into v, which the caller has reset.
 	Call(ctx context.Context, op *Op, v *Verdict)
-	// Close gives the connection back; what was asked on it is judged.
+	// Close releases the connection after all calls have completed.
 	Close()
 }
 
-// Peer is how a system that Scrip is compared with is asked: in a language over
-// the loop, or by callers. Its audit is its owner's, since only Scrip has Scrip's
-// API.
+// Peer is a system to compare with Scrip. The caller is responsible for auditing it.
 type Peer struct {
 	// Address and Protocol are for the loop.
 	Address  string
 	Protocol func(*Shape) Protocol
-	// Open, where it is set, takes the place of both.
+	// Open, if set, overrides Address and Protocol.
 	Open func(*Shape) (Caller, error)
 }
 
-// PeerLoad is what a peer is asked for in one run.
+// PeerLoad is the workload of one run against a peer.
 type PeerLoad struct {
 	Label string
 	Load  Load
-	// Seed makes the codes and begins the keys; several runs over the same codes set
-	// Keys too, so that no run has the keys of another.
+	// Seed determines the codes and idempotency keys. Runs that share codes must set distinct Keys.
 	Seed, Keys uint64
 	// First and Count are the codes; Unique uses each once.
 	First, Count uint64
 	Unique       bool
-	// Guess asks for codes that do not exist instead.
+	// Guess sends nonexistent codes.
 	Guess bool
-	// Customers are as many as are named in turn; 0 names nobody.
+	// Customers is the number of customer IDs to cycle through; 0 omits the customer.
 	Customers uint64
-	// Full asks for whole answers, where the language knows two.
+	// Full requests full responses, if supported.
 	Full bool
 }
 
-// Told is what the answers of a run claimed, warm-up included (B5).
+// Told summarizes a run's acknowledgments, including warm-up (B5).
 type Told struct {
-	// Acknowledged successes, and how many of them had an id of another.
+	// Acknowledged counts successes, and Double counts duplicate IDs among them.
 	Acknowledged int64 `json:"acknowledged"`
 	Double       int64 `json:"double,omitempty"`
-	// Unknown changes may have happened.
+	// Unknown counts writes with unknown outcomes.
 	Unknown int64 `json:"unknown,omitempty"`
 }
 
-// DrivePeer carries a load to a peer by the generator that carries Scrip's own,
-// and returns what was measured and what is to be audited.
+// DrivePeer runs a load against a peer and returns the measurements and the totals to audit.
 func DrivePeer(ctx context.Context, p *Peer, l *PeerLoad) (*Result, *Told, error) {
 	if err := l.Load.Check(); err != nil {
 		return nil, nil, err
 	}
-	runtime.GC() // what set-up left is not to be collected while we measure
+	runtime.GC() // collect setup garbage before measuring
 	shape := &Shape{Codes: NewCodes(l.Seed), KeyPrefix: fmt.Sprintf("b%08x-", uint32(mix(orElse(l.Keys, l.Seed)))), Amount: orderAmount,
 		Customers: l.Customers > 0, Full: l.Full}
 	var ledgers []*Ledger
@@ -110,7 +105,6 @@ func (p *Peer) drive(ctx context.Context, job *Job, shape *Shape) (*Tally, error
 	})
 }
 
-// peerCaller is a foreign caller to the drivers.
 type peerCaller struct{ foreign Caller }
 
 func (c peerCaller) call(ctx context.Context, op *Op, v *Verdict) { c.foreign.Call(ctx, op, v) }
@@ -129,7 +123,7 @@ type inProcess struct{ c *engineCaller }
 func (p inProcess) Call(ctx context.Context, op *Op, v *Verdict) { p.c.call(ctx, op, v) }
 func (p inProcess) Close()                                       { p.c.close() }
 
-// CSV is a file to import: the codes of n indexes from first on.
+// CSV returns an import file with n codes, starting at index first.
 func CSV(c Codes, first, n uint64) io.Reader { return c.csv(first, n) }
 
 func toldBy(ledgers []*Ledger) *Told {
@@ -145,11 +139,11 @@ func toldBy(ledgers []*Ledger) *Told {
 	return told
 }
 
-// MeasureDevice takes the time of fdatasync in a directory, as every report does.
+// MeasureDevice measures fdatasync latency in dir.
 func MeasureDevice(ctx context.Context, dir string) (*Fdatasync, error) { return probe(ctx, dir) }
 
-// ThisMachine is where this process runs.
+// ThisMachine describes the local host.
 func ThisMachine() Machine { return thisMachine() }
 
-// SpreadOf orders values: the least, the middle one and the largest.
+// SpreadOf returns the minimum, median and maximum.
 func SpreadOf(values []float64) Spread { return spreadOf(values) }

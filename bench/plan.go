@@ -5,15 +5,15 @@ import (
 	"errors"
 )
 
-// Plan is what a measurement makes on its target before it begins.
+// Plan describes the data that a benchmark will create.
 type Plan struct {
 	Campaigns int
 	Codes     uint64
-	// Balance is what all its gift cards hold together, in minor units.
+	// Balance is the total gift card balance, in minor units.
 	Balance int64
 }
 
-// Planned says what Run will make. It asks nothing of the target.
+// Planned returns the plan for c without contacting the target.
 func Planned(c *Config) (Plan, error) {
 	dry := *c
 	dry.Target, dry.Say = Target{Address: "nobody"}, func(string, ...any) {}

@@ -7,9 +7,9 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 )
 
-// Report is a whole measurement. Its JSON is what `scrip bench -o json` prints.
+// Report is the result of a benchmark, as printed by `scrip bench -o json`.
 type Report struct {
-	// Answer says in a sentence what somebody wants to know who plans a sale.
+	// Answer summarizes whether the machine can handle a flash sale.
 	Answer   string    `json:"answer,omitempty"`
 	Scenario string    `json:"scenario"`
 	About    string    `json:"about"`
@@ -21,21 +21,21 @@ type Report struct {
 	Seed     uint64    `json:"seed"`
 	Settings Settings  `json:"settings"`
 	Phases   []*Phase  `json:"phases"`
-	// Figures follow from all runs together.
+	// Figures are derived from all runs.
 	Figures []Figure `json:"figures,omitempty"`
-	// Notes say what has to be known to read the figures.
+	// Notes give context for the figures.
 	Notes []string `json:"notes,omitempty"`
-	// Failures are why this measurement must not be quoted.
+	// Failures invalidate the results.
 	Failures []string `json:"failures,omitempty"`
-	// Left is what stays on a server that was there before.
+	// Left describes data left on an existing server.
 	Left *Leftover `json:"left,omitempty"`
 }
 
-// Settings are what the configuration said of the load and the data.
+// Settings records the load and data configuration.
 type Settings struct {
 	Connections int     `json:"connections"`
 	Threads     int     `json:"threads"`
-	Rate        float64 `json:"rate,omitempty"` // a second; 0 is a closed loop
+	Rate        float64 `json:"rate,omitempty"` // per second; 0 for a closed loop
 	Arrivals    string  `json:"arrivals,omitempty"`
 	Runs        int     `json:"runs"`
 	WarmUp      float64 `json:"warm_up_seconds"`
@@ -49,11 +49,11 @@ type Settings struct {
 // Figure is a derived number.
 type Figure struct {
 	Name string `json:"name"`
-	// Metric is what conditions call it, where they know it.
+	// Metric is the name used in a Condition, if any.
 	Metric string  `json:"metric,omitempty"`
 	Value  float64 `json:"value"`
 	Unit   string  `json:"unit,omitempty"`
-	// Low and High are the extremes over the runs, where it has them.
+	// Low and High are the range across runs, if available.
 	Low  float64 `json:"low,omitempty"`
 	High float64 `json:"high,omitempty"`
 }
@@ -70,8 +70,7 @@ type Phase struct {
 type Result struct {
 	Run     int     `json:"run"`
 	Seconds float64 `json:"seconds"`
-	// Redemptions a second, and answers a second: successes and refusals of every
-	// kind.
+	// Rates are per second. AnswerRate counts successes and declines of all kinds.
 	RedemptionRate float64          `json:"redemptions_per_second"`
 	AnswerRate     float64          `json:"answers_per_second"`
 	Scheduled      int64            `json:"scheduled"`
@@ -85,25 +84,22 @@ type Result struct {
 	RequestBytes   float64          `json:"request_bytes_mean"`
 	AnswerBytes    float64          `json:"answer_bytes_mean"`
 	RanOut         bool             `json:"codes_ran_out,omitempty"`
-	// CodesMade and CodeRate are of import and generate.
+	// CodesMade and CodeRate are set by the import and generate scenarios.
 	CodesMade int64   `json:"codes_made,omitempty"`
 	CodeRate  float64 `json:"codes_per_second,omitempty"`
-	// GeneratorCPU is the processor time of this process for each request, in
-	// microseconds; 0 where it carries the target too.
+	// GeneratorCPU is CPU time per request in microseconds; 0 for an in-process target.
 	GeneratorCPU float64 `json:"generator_cpu_us,omitempty"`
-	// Course is redemptions in each tenth of a second.
+	// Course counts redemptions per 100 ms interval.
 	Course []uint32 `json:"course,omitempty"`
 	Audit  *Audit   `json:"audit,omitempty"`
-	// SentLate is how long after its due time a request of an open loop was sent, the
-	// 99th percentile in milliseconds: for want of a free connection, or because the
-	// generator was late. It is a part of each latency (B1).
+	// SentLate is the p99 open-loop send delay in milliseconds. Latencies include it (B1).
 	SentLate float64 `json:"sent_late_p99_ms,omitempty"`
-	// Memory is what the target had resident at most, in MiB.
+	// Memory is the target's peak resident size in MiB.
 	Memory float64 `json:"memory_peak_mib,omitempty"`
 }
 
-// KindResult is one kind of request in a run. Latencies are in milliseconds, of
-// answers (successes and refusals), from the intended start.
+// KindResult holds results for one request kind. Latencies cover successes and declines, in
+// milliseconds from the intended start.
 type KindResult struct {
 	Kind      string             `json:"kind"`
 	Succeeded int64              `json:"succeeded"`
@@ -116,7 +112,7 @@ type KindResult struct {
 	Min       float64            `json:"min_ms"`
 	Max       float64            `json:"max_ms"`
 	At        map[string]float64 `json:"percentiles_ms"`
-	// ShedAt is how soon those who were shed learned it.
+	// ShedAt holds latency percentiles of shed requests.
 	ShedAt    map[string]float64 `json:"shed_percentiles_ms,omitempty"`
 	OverRange int64              `json:"over_range,omitempty"`
 	// Curve is latency by percentile for the chart: pairs of percentile and
@@ -124,7 +120,6 @@ type KindResult struct {
 	Curve [][2]float64 `json:"curve,omitempty"`
 }
 
-// percentiles are those of every report.
 var percentiles = []struct {
 	name string
 	at   float64
@@ -157,7 +152,6 @@ func driverName(c *Config) string {
 	return "epoll loop"
 }
 
-// add enters a run.
 func (r *Report) add(p *phase, result *Result) {
 	i := slices.IndexFunc(r.Phases, func(have *Phase) bool { return have.Label == p.label })
 	if i < 0 {
@@ -167,7 +161,6 @@ func (r *Report) add(p *phase, result *Result) {
 	r.Phases[i].Runs = append(r.Phases[i].Runs, result)
 }
 
-// phase finds a phase by its label; nil when there is none.
 func (r *Report) phase(label string) *Phase {
 	for _, p := range r.Phases {
 		if p.Label == label {
@@ -182,8 +175,7 @@ func newResult(run int, l *Load, t *Tally) *Result {
 		Run: run + 1, Seconds: t.Elapsed().Seconds(), Scheduled: t.Scheduled, Sent: t.Sent, Dropped: t.Dropped,
 		Unfinished: t.Unfinished, WarmUp: t.WarmUp, Refusals: t.Refusals, Failures: t.Failures, RanOut: t.RanOut,
 	}
-	// An open loop that went well is as long as it was meant to be; one that ran
-	// out, or whose target lagged behind, is as long as it took.
+	// An open loop lasts at least its configured duration, unless it ran out of requests.
 	if d := l.Duration.Seconds(); l.Open() && !t.RanOut && out.Seconds < d && l.Requests == 0 {
 		out.Seconds = d
 	}
@@ -239,11 +231,9 @@ func percentilesOf(h *hdrhistogram.Histogram) map[string]float64 {
 
 func millis(nanos int64) float64 { return float64(nanos) / 1e6 }
 
-// curveTicks is the grain of the curve: five points for each halving of what is
-// beyond a percentile.
+// curveTicks is the number of points per halving of the tail.
 const curveTicks = 5
 
-// curve is the latency by percentile, up to the largest.
 func curve(h *hdrhistogram.Histogram) [][2]float64 {
 	var out [][2]float64
 	for _, b := range h.CumulativeDistributionWithTicks(curveTicks) {
@@ -252,7 +242,7 @@ func curve(h *hdrhistogram.Histogram) [][2]float64 {
 	return out
 }
 
-// Kind finds a kind's result; nil when it was not asked for.
+// Kind returns the result for a request kind, or nil.
 func (r *Result) Kind(name string) *KindResult {
 	for i := range r.Kinds {
 		if r.Kinds[i].Kind == name {

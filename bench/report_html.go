@@ -14,8 +14,7 @@ import (
 //go:embed page.html
 var pageText string
 
-// WriteHTML writes a report as one page that needs nothing else: charts are
-// inline SVG, and colours follow the reader's light or dark.
+// WriteHTML writes a self-contained HTML report with inline SVG charts and dark mode support.
 func WriteHTML(w io.Writer, r *Report) error {
 	t, err := template.New("page").Funcs(template.FuncMap{"number": number}).Parse(pageText)
 	if err != nil {
@@ -35,7 +34,6 @@ func WriteHTML(w io.Writer, r *Report) error {
 	return t.Execute(w, page)
 }
 
-// pageData is what the template is filled with.
 type pageData struct {
 	*Report
 	Device, Load, JSON string
@@ -89,7 +87,6 @@ func (o *pagePhase) row(p *Phase, name string, text func(float64) string, f func
 	o.Rows = append(o.Rows, row)
 }
 
-// counts tells what became of the requests of each run.
 func (o *pagePhase) counts(p *Phase) {
 	for _, r := range p.Runs {
 		var parts []string

@@ -12,8 +12,7 @@ import (
 const (
 	chartWidth, chartHeight               = 900, 320
 	frameLeft, frameRight, frameTop, base = 70, 20, 34, 36
-	// seriesColours is how many colours the page knows; later runs repeat them.
-	seriesColours = 6
+	seriesColours                         = 6
 )
 
 // chart draws curves over two axes into SVG.
@@ -24,7 +23,6 @@ type chart struct {
 	curvesDone int
 }
 
-// newChart begins a chart. logX and logY scale an axis by its logarithm.
 func newChart(title string, ends [4]float64, logY bool) *chart {
 	c := &chart{ends: ends}
 	c.x = scale(ends[0], ends[1], frameLeft, chartWidth-frameRight, false)
@@ -34,7 +32,6 @@ func newChart(title string, ends [4]float64, logY bool) *chart {
 	return c
 }
 
-// scale maps low to high onto from to to.
 func scale(low, high, from, to float64, logarithm bool) func(float64) float64 {
 	if logarithm {
 		low, high = math.Log10(low), math.Log10(high)
@@ -50,7 +47,6 @@ func scale(low, high, from, to float64, logarithm bool) func(float64) float64 {
 	}
 }
 
-// gridX draws a line up at x with a text under it, gridY one across.
 func (c *chart) gridX(x float64, text string) {
 	at := c.x(x)
 	fmt.Fprintf(&c.out, `<line class="grid" x1="%.1f" y1="%d" x2="%.1f" y2="%d"/><text x="%.1f" y="%d" text-anchor="middle">%s</text>`,
@@ -63,7 +59,6 @@ func (c *chart) gridY(y float64, text string) {
 		frameLeft, at, chartWidth-frameRight, at, frameLeft-8, at+4, html.EscapeString(text))
 }
 
-// curve draws a line through points and names it in the corner.
 func (c *chart) curve(name string, points [][2]float64, steps bool) {
 	var path strings.Builder
 	for i, p := range points {
@@ -85,8 +80,7 @@ func (c *chart) curve(name string, points [][2]float64, steps bool) {
 
 func (c *chart) end() string { return c.out.String() + "</svg>" }
 
-// latencyChart is latency by percentile. The axis of percentiles is logarithmic
-// in what is beyond them, so that each nine has the same width.
+// latencyChart plots latency by percentile, with equal width for each nine.
 func latencyChart(p *Phase, kind string) string {
 	low, high, most := math.Inf(1), 0.0, 1.0
 	for _, r := range p.Runs {
@@ -134,7 +128,6 @@ func nines(percentile float64) float64 {
 	return -math.Log10(beyond)
 }
 
-// courseChart is throughput over time.
 func courseChart(p *Phase) string {
 	seconds, high := 0.0, 0.0
 	each := slotWidth.Seconds()

@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 )
 
-// WriteTable writes a report for people.
+// WriteTable writes a report as text.
 func WriteTable(w io.Writer, r *Report) error {
 	var out bytes.Buffer
 	if r.Answer != "" {
@@ -115,7 +115,6 @@ func (t *tableWriter) spread(name string, p *Phase, f func(*Result) float64) {
 	t.line("%s\t%s\t%s\t%s\t%s", name, number(s.Median), number(s.Min), number(s.Max), strings.Join(runs, " "))
 }
 
-// counts tells where every request of all runs went (B2).
 func (t *tableWriter) counts(p *Phase) {
 	t.line("requests\t%d scheduled, %d sent, %d dropped, %d unfinished; %d of warm-up",
 		p.Sum(func(r *Result) int64 { return r.Scheduled }), p.Sum(func(r *Result) int64 { return r.Sent }),
@@ -181,7 +180,7 @@ func (t *tableWriter) names(title string, p *Phase, f func(*Result) map[string]i
 	t.line("%s\t%s", title, strings.Join(names, ", "))
 }
 
-// String is the audit in a line.
+// String returns a one-line summary.
 func (a *Audit) String() string {
 	verdict := "clean"
 	if !a.Clean() {
@@ -191,8 +190,6 @@ func (a *Audit) String() string {
 		verdict, a.Acknowledged, a.Settled, a.Refused, a.Listed, a.RolledBack, a.Checked, a.Seconds)
 }
 
-// number prints with three digits after the point when it is small, and with none
-// when it is large.
 func number(v float64) string {
 	switch {
 	case v >= 100 || v == float64(int64(v)):

@@ -10,7 +10,6 @@ import (
 	"strings"
 )
 
-// phase is one load with what it asks for and the sets that it may touch.
 type phase struct {
 	label  string
 	load   Load
@@ -19,30 +18,27 @@ type phase struct {
 	script func(lane int, l *Ledger) Script
 }
 
-// scenario is one way to use a redemption engine.
 type scenario interface {
 	// prepare sets up all runs, before the first of them is measured.
 	prepare(ctx context.Context, b *bench) error
-	// run carries out one of them.
 	run(ctx context.Context, b *bench, run int) error
-	// conclude adds what follows from all runs.
+	// conclude adds figures derived from all runs.
 	conclude(b *bench)
 }
 
-// bench is a measurement under way.
 type bench struct {
 	*Config
 	report *Report
 	codes  Codes
 	prefix string // of names and keys of this measurement
-	next   uint64 // index of the next code that no set has
-	sets   []*Set // all of them
+	next   uint64 // first unreserved code index
+	sets   []*Set
 	keys   Counter
 	rng    *rand.Rand
 }
 
-// Run measures. A report comes with every error that is not about its beginning,
-// and says in Failures what was wrong with what was measured.
+// Run runs a benchmark. It returns a report even on error, unless c is invalid. Audit violations
+// are in Report.Failures.
 func Run(ctx context.Context, c *Config) (*Report, error) {
 	if err := c.check(); err != nil {
 		return nil, err
@@ -57,7 +53,7 @@ func Run(ctx context.Context, c *Config) (*Report, error) {
 	b := newBench(c)
 	err = b.measure(ctx, s)
 	if err != nil && ctx.Err() != nil {
-		// Not what the client says of it, which is that the target is unavailable.
+		// The client would misreport cancellation as an unavailable target.
 		err = fmt.Errorf("stopped before the end: %w", ctx.Err())
 	}
 	return b.report, err
@@ -67,7 +63,7 @@ func newBench(c *Config) *bench {
 	return &bench{Config: c, report: newReport(c), codes: NewCodes(c.Seed), prefix: Name(c.Seed) + "-", rng: rand.New(rand.NewPCG(c.Seed, 1))}
 }
 
-// Name is how everything begins that a measurement with a seed makes on its target.
+// Name returns the name prefix of all data created with seed.
 func Name(seed uint64) string { return fmt.Sprintf("b%08x", uint32(mix(seed))) }
 
 func (b *bench) measure(ctx context.Context, s scenario) (err error) {
@@ -90,7 +86,6 @@ func (b *bench) measure(ctx context.Context, s scenario) (err error) {
 	return err
 }
 
-// shape returns what requests look like, unless the scenario has other ideas.
 func (b *bench) shape() Shape {
 	return Shape{Codes: b.codes, KeyPrefix: b.prefix, Amount: orderAmount, Customers: b.Customers > 0, Full: b.Full}
 }
@@ -106,7 +101,6 @@ func (b *bench) newSet(name string, codes uint64) *Set {
 	return s
 }
 
-// fill creates sets and their codes.
 func (b *bench) fill(ctx context.Context, sets ...*Set) error {
 	if b.Target.Admin == nil {
 		return nil
@@ -127,8 +121,7 @@ func (b *bench) fill(ctx context.Context, sets ...*Set) error {
 	return nil
 }
 
-// carry carries out one phase of one run, audits it, and enters it into the
-// report.
+// carry runs, audits and reports one phase.
 func (b *bench) carry(ctx context.Context, p *phase, run int) (*Result, error) {
 	done, err := b.load(ctx, p, run)
 	if err != nil {
@@ -137,7 +130,6 @@ func (b *bench) carry(ctx context.Context, p *phase, run int) (*Result, error) {
 	return done.result, b.close(ctx, done)
 }
 
-// carried is a phase that was carried out and not audited yet.
 type carried struct {
 	*phase
 	run     int
@@ -145,10 +137,10 @@ type carried struct {
 	ledgers []*Ledger
 }
 
-// load carries out one phase of one run. The caller closes it.
+// load runs one phase. The caller must pass the result to bench.close.
 func (b *bench) load(ctx context.Context, p *phase, run int) (*carried, error) {
 	b.Say("run %d of %d: %s", run+1, b.Runs, p.label)
-	runtime.GC() // what set-up left is not to be collected while we measure
+	runtime.GC() // collect setup garbage before measuring
 	ledgers := make([]*Ledger, 0, ThreadsMax)
 	job := &Job{
 		Load: p.load, Label: fmt.Sprintf("%s, run %d of %d", p.label, run+1, b.Runs), Address: b.Target.Address,
@@ -175,7 +167,6 @@ func (b *bench) load(ctx context.Context, p *phase, run int) (*carried, error) {
 	return &carried{phase: p, run: run, result: result, ledgers: ledgers}, nil
 }
 
-// close audits a phase and enters it into the report.
 func (b *bench) close(ctx context.Context, c *carried) (err error) {
 	if b.Target.Admin != nil && len(c.sets) > 0 {
 		b.Say("run %d of %d: audit", c.run+1, b.Runs)
@@ -197,17 +188,15 @@ func (b *bench) drive(ctx context.Context, job *Job, p *phase) (*Tally, error) {
 	return driveEngine(ctx, job, b.Target.Engine, &p.shape)
 }
 
-// note enters what has to be known to read the figures.
 func (b *bench) note(format string, args ...any) {
 	b.report.Notes = append(b.report.Notes, fmt.Sprintf(format, args...))
 }
 
-// fail enters what makes the measurement a failed one.
 func (b *bench) fail(format string, args ...any) {
 	b.report.Failures = append(b.report.Failures, fmt.Sprintf(format, args...))
 }
 
-// Scenarios are the names that Run knows.
+// Scenarios returns the scenario names.
 func Scenarios() []string {
 	names := make([]string, 0, len(scenarioTable))
 	for _, s := range scenarioTable {

@@ -8,16 +8,14 @@ import (
 	"time"
 )
 
-// bulk makes many codes at once, by import or by generation, and takes the time
-// until the last of them can be redeemed.
+// bulk times an import or generation until the last code is redeemable.
 type bulk struct {
 	label string
 	codes uint64
 	make  func(ctx context.Context, b *bench, set *Set) error
-	sets  []*Set // one a run
+	sets  []*Set
 }
 
-// The numbers of codes that the goals speak of.
 const (
 	importDefault   = 1_000_000
 	generateDefault = 100_000
@@ -67,7 +65,7 @@ func (s *bulk) run(ctx context.Context, b *bench, run int) error {
 	return s.redeemOne(ctx, b, set, run)
 }
 
-// redeemOne proves that what was acknowledged is there (P8).
+// redeemOne verifies that an acknowledged code is redeemable (P8).
 func (s *bulk) redeemOne(ctx context.Context, b *bench, set *Set, run int) error {
 	code := b.codes.Code(set.First + set.Count - 1)
 	if s.label == "generate" {
@@ -114,7 +112,6 @@ func (s *lists) prepare(ctx context.Context, b *bench) error {
 	return b.awaitListed(ctx, s.set)
 }
 
-// awaitListed waits until the lists know all codes of some sets, where there are any.
 func (b *bench) awaitListed(ctx context.Context, sets ...*Set) error {
 	if b.Target.Admin == nil {
 		return nil
@@ -146,10 +143,9 @@ func (s *lists) conclude(b *bench) {
 		Figure{Name: "of a list of", Value: float64(s.set.Count), Unit: "codes"})
 }
 
-// pages is a script that reads both pages in turn.
 type pages struct{ turn bool }
 
-// Next asks for the other page.
+// Next alternates between the first and the deep page.
 func (s *pages) Next(op *Op) bool {
 	op.Kind = ListFirst
 	if s.turn = !s.turn; !s.turn {
@@ -158,11 +154,9 @@ func (s *pages) Next(op *Op) bool {
 	return true
 }
 
-// Done has nothing to book: a page changes nothing.
+// Done implements Script.
 func (s *pages) Done(*Op, *Verdict) bool { return false }
 
-// awaitCount waits until a list knows at least so many elements; it follows the
-// log at some distance.
 func awaitCount(ctx context.Context, want int64, have func() (int64, error)) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, settleTimeout, fmt.Errorf("the lists do not reach %d elements", want))
 	defer cancel()

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// flashSale lets many more customers than there are uses come within a short time, for one code
-// with a limit or for single-use codes. Exactly as many as there are uses must win.
+// flashSale has customers compete for one limited code or for single-use codes. The number of
+// winners must be exact.
 type flashSale struct {
 	uses   int64 // of all codes together
 	codes  uint64
@@ -19,9 +19,8 @@ type flashSale struct {
 }
 
 const (
-	// flashTime is how long the crowd takes to arrive, unless somebody says so.
 	flashTime = 3 * time.Second
-	// patienceOfShoppers is how long 99 of 100 may wait in a machine that will do.
+	// patienceOfShoppers is the highest acceptable p99 latency.
 	patienceOfShoppers = 250 // milliseconds
 )
 
@@ -63,7 +62,7 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 	set := s.sets[run]
 	load := b.Load
 	load.Requests, load.WarmUp, load.Rate = s.people, 0, s.rate()
-	// Arrivals are drawn, so the last one may come late; the number ends them.
+	// Arrivals are random, so allow slack. The request count ends the run.
 	load.Duration = 2*s.within + time.Second
 	shape := b.shape()
 	shape.Customers = true
@@ -98,7 +97,7 @@ func (s *flashSale) conclude(b *bench) {
 	}
 }
 
-// answer tells whether this machine will do, by the run that was the worst.
+// answer assesses the machine by its worst run.
 func (s *flashSale) answer(p *Phase) string {
 	slowest, lost := 0.0, int64(0)
 	for _, r := range p.Runs {
@@ -121,7 +120,7 @@ func (s *flashSale) answer(p *Phase) string {
 	return text + " This machine is fast enough."
 }
 
-// Spoken writes a time as people give it: 5m, not 5m0s.
+// Spoken formats d without trailing zero units: 5m, not 5m0s.
 func Spoken(d time.Duration) string {
 	text := d.Round(time.Second).String()
 	for _, nothing := range []string{"m0s", "h0m"} {
@@ -132,7 +131,6 @@ func Spoken(d time.Duration) string {
 	return text
 }
 
-// grouped writes a number as people read it: 200,000.
 func grouped(n int64) string {
 	text := strconv.FormatInt(n, 10)
 	for i := len(text) - 3; i > 0; i -= 3 {
@@ -141,13 +139,12 @@ func grouped(n int64) string {
 	return text
 }
 
-// crowd is a script of customers who come once each.
 type crowd struct {
 	uses
 	comers *Counter
 }
 
-// Next lets the next customer ask.
+// Next redeems as a new customer.
 func (s *crowd) Next(op *Op) bool {
 	if !s.uses.Next(op) {
 		return false
@@ -156,14 +153,13 @@ func (s *crowd) Next(op *Op) bool {
 	return true
 }
 
-// giftCards takes credits from a few cards that everybody uses.
 type giftCards struct {
 	balance int64
 	sets    []*Set
 }
 
 const (
-	// hotCards are so few that each is always in use by several requests.
+	// hotCards is small enough to keep every card contended.
 	hotCards = 10
 	// cardBalance lasts for a million redemptions from hotCards.
 	cardBalance = 55_000_000

@@ -6,11 +6,9 @@ import (
 	"math/rand/v2"
 )
 
-// checkout is what a shop does: validate a code, redeem it, and now and then give
-// it back.
+// checkout validates, redeems and occasionally rolls back.
 type checkout struct{ sets []*Set }
 
-// rollbackEvery is how many redemptions one is given back of: 2 %.
 const rollbackEvery = 50
 
 func (s *checkout) prepare(ctx context.Context, b *bench) error {
@@ -40,7 +38,6 @@ func (s *checkout) run(ctx context.Context, b *bench, run int) error {
 
 func (s *checkout) conclude(*bench) {}
 
-// purchases is the script of checkout.
 type purchases struct{ uses }
 
 // Next begins a purchase by validating.
@@ -52,8 +49,7 @@ func (s *purchases) Next(op *Op) bool {
 	return true
 }
 
-// Done goes from validating to redeeming, and from some redemptions to giving
-// them back.
+// Done advances from validation to redemption and, occasionally, rollback.
 func (s *purchases) Done(op *Op, v *Verdict) bool {
 	s.ledger.note(op, v)
 	if v.Class != Succeeded {
@@ -69,24 +65,20 @@ func (s *purchases) Done(op *Op, v *Verdict) bool {
 	return false
 }
 
-// undo makes op the rollback of what it has redeemed.
 func undo(op *Op, v *Verdict, keys *Counter) bool {
 	op.ID = append(op.ID[:0], v.ID...)
 	op.Kind, op.Key, op.Credits = Rollback, keys.take(1), v.Amount
 	return true
 }
 
-// mixed asks for several things by shares, of codes that may be used again and
-// again.
 type mixed struct {
 	shares [kinds]float64
 	sets   []*Set
 }
 
-// mixedCodes are many enough that not all of them are in a cache.
+// mixedCodes is large enough to cause cache misses.
 const mixedCodes = 100_000
 
-// defaultShares are a shop with a curious back office.
 var defaultShares = [kinds]float64{Redeem: 60, Validate: 34, Rollback: 5, ListFirst: 1}
 
 func newMixed(c *Config) scenario {
@@ -124,7 +116,6 @@ func (s *mixed) run(ctx context.Context, b *bench, run int) error {
 
 func (s *mixed) conclude(*bench) {}
 
-// mixture is a script that draws what to ask for.
 type mixture struct {
 	uses
 	shares [kinds]float64
@@ -140,10 +131,10 @@ func newMixture(shares [kinds]float64, u uses, seed uint64) *mixture {
 	return m
 }
 
-// undoNext marks a redemption that is to be given back.
+// undoNext marks a redemption for rollback.
 const undoNext = 1
 
-// Next draws a kind and asks for it.
+// Next picks a request kind by weight.
 func (s *mixture) Next(op *Op) bool {
 	if !s.uses.Next(op) {
 		return false
@@ -156,7 +147,7 @@ func (s *mixture) Next(op *Op) bool {
 		}
 	}
 	switch op.Kind {
-	case Rollback: // of something that must be redeemed first
+	case Rollback: // needs a redemption first
 		op.Kind, op.Step = Redeem, undoNext
 	case Guess:
 		op.Code = guess(s.rng)
@@ -170,10 +161,9 @@ func (s *mixture) Done(op *Op, v *Verdict) bool {
 	return op.Kind == Redeem && op.Step == undoNext && v.Class == Succeeded && undo(op, v, s.keys)
 }
 
-// guess draws the index of a code that no set has: they begin at 0.
+// guess returns a code index beyond all sets.
 func guess(rng *rand.Rand) uint64 { return guessesFrom + rng.Uint64N(guessesFrom) }
 
-// guessesFrom is half of all codes.
 const guessesFrom = 1 << 59
 
 func orElse(n, standard uint64) uint64 {

@@ -6,18 +6,16 @@ import (
 	"math/rand/v2"
 )
 
-// guessing compares valid redemptions alone with the same ones under a flood of
-// invalid codes. The offered load is fixed below what the target can do, or the
-// comparison would only show that processors have an end.
+// guessing compares redemption latency with and without a flood of invalid codes. The load stays
+// below capacity so that saturation does not dominate.
 type guessing struct {
-	ceiling float64 // answers a second of the mix; of a closed loop
-	sets    []*Set  // ceiling; then two a run
+	ceiling float64 // offered requests per second
+	sets    []*Set  // one for calibration, then two per run
 }
 
 const (
 	// floodTimes is how many invalid codes come with each valid one.
-	floodTimes = 10
-	// offeredShare of the ceiling is what is offered.
+	floodTimes   = 10
 	offeredShare = 0.7
 	// guessCodes are without limit, so that the valid ones never run out.
 	guessCodes = 10_000
@@ -59,7 +57,7 @@ func (s *guessing) run(ctx context.Context, b *bench, run int) error {
 	return nil
 }
 
-// measureCeiling finds what may be offered; a rate that was given is it.
+// measureCeiling calibrates the offered rate unless one is configured.
 func (s *guessing) measureCeiling(ctx context.Context, b *bench) error {
 	if s.ceiling = b.Load.Rate; s.ceiling > 0 {
 		return nil
@@ -109,7 +107,7 @@ type guesses struct {
 	rng   *rand.Rand
 }
 
-// Next asks for one or the other.
+// Next picks a valid code or a guess.
 func (s *guesses) Next(op *Op) bool {
 	if !s.uses.Next(op) {
 		return false

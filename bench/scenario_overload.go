@@ -7,17 +7,13 @@ import (
 	"time"
 )
 
-// overload asks whether a target that is offered far more than it can do goes on
-// doing what it can, says no to the rest at once, and is well again when it is over.
-//
-// The highest load is found by a closed loop: what a target answers when it is never
-// asked faster. Times that comes by an open loop, as customers do who know nothing of
-// each other. Where that is more than the connections and the generator can carry, the
-// rest is dropped, and the report says how much was offered.
+// overload checks that an overloaded target sustains throughput, sheds excess requests quickly and
+// recovers. A closed loop finds the peak rate, then an open loop offers a multiple of it. Arrivals
+// beyond the generator's capacity are dropped and reported.
 type overload struct {
 	times float64
-	batch uint64 // redemptions a request; 0 is one alone
-	sets  []*Set // one a phase, all phases of a run in a row
+	batch uint64 // 0 disables batching
+	sets  []*Set // one per phase and run
 }
 
 // The phases of overload, in order.
@@ -30,18 +26,15 @@ const (
 )
 
 const (
-	// briefly is the longest that the other phases take: enough for a p99 of any load
-	// worth the name.
+	// briefly limits the phases other than overload.
 	briefly = 10 * time.Second
-	// crowdTimes as many connections as for the highest load bring the overload, up to
-	// crowdMax: half of what a server takes from one address.
+	// Overload multiplies the connections by ~, up to crowdMax.
 	crowdTimes = 32
 	crowdMax   = ConnectionsMax / 2
-	// patience is how long a customer of the overload waits for a connection: so long
-	// that a generator that is late by a turn loses none, so short that it hides nothing
-	// of the target's latency.
+	// patience bounds the wait for a connection. It tolerates generator jitter without masking
+	// target latency.
 	patience = 5 * time.Millisecond
-	// retryAfter is what Scrip's answers ask for, and the least that they could.
+	// retryAfter matches the server's Retry-After header.
 	retryAfter = time.Second
 )
 
@@ -67,8 +60,7 @@ func (s *overload) prepare(ctx context.Context, b *bench) error {
 	return b.fill(ctx, s.sets...)
 }
 
-// run carries out the phases one after the other, and audits them only then: a pause
-// after the overload would hide how long the target needs to recover.
+// run defers audits until all phases finish, since a pause would hide recovery time.
 func (s *overload) run(ctx context.Context, b *bench, run int) error {
 	var all []*carried
 	load := func(label string, l Load) (*Result, error) {
@@ -131,9 +123,8 @@ func (s *overload) phases(b *bench, load func(label string, l Load) (*Result, er
 	return err
 }
 
-// steadyRate is redemptions a second while the arrivals lasted: the last answers come
-// some time after them, and would make a short run look slow. How long that was is not
-// known of a run that ended by the number of its requests.
+// steadyRate returns redemptions per second excluding the drain period, which skews short runs.
+// Runs limited by request count use the overall rate.
 func (r *Result) steadyRate(l *Load) float64 {
 	course := r.Course[:min(len(r.Course), int(min(l.Duration, time.Duration(r.Seconds*float64(time.Second)))/slotWidth))]
 	if len(course) == 0 || l.Requests > 0 {
@@ -146,8 +137,7 @@ func (r *Result) steadyRate(l *Load) float64 {
 	return sum / (float64(len(course)) * slotWidth.Seconds())
 }
 
-// ratio is 0 where there is nothing to compare with: a phase may be too short for a
-// single answer.
+// ratio returns 0 if b is 0, as in a phase without responses.
 func ratio(a, b float64) float64 {
 	if b == 0 {
 		return 0

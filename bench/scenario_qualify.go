@@ -7,10 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// qualify asks what a customer may use on a cart while many campaigns run.
 type qualify struct{ campaigns uint64 }
 
-// qualifyCampaigns are as many as a busy shop has at once.
 const qualifyCampaigns = 200
 
 func (s *qualify) prepare(ctx context.Context, b *bench) error {
@@ -47,14 +45,13 @@ func (s *qualify) conclude(b *bench) {
 	b.report.Figures = append(b.report.Figures, Figure{Name: "campaigns that run", Value: float64(s.campaigns)})
 }
 
-// carts is a script of customers who look at their carts.
 type carts struct{ keys *Counter }
 
-// Next asks for another customer.
+// Next qualifies a new customer.
 func (s *carts) Next(op *Op) bool {
 	op.Kind, op.Customer = Qualify, s.keys.take(1)
 	return true
 }
 
-// Done has nothing to book: the question changes nothing.
+// Done implements Script.
 func (s *carts) Done(*Op, *Verdict) bool { return false }

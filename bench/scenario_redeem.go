@@ -6,13 +6,12 @@ import (
 	"math/rand/v2"
 )
 
-// scenarioEntry is a line of the table of scenarios.
 type scenarioEntry struct {
 	name, about string
 	make        func(c *Config) scenario
 }
 
-// About says in a line what a scenario does.
+// About returns a one-line description of a scenario.
 func About(name string) string {
 	for _, s := range scenarioTable {
 		if s.name == name {
@@ -22,16 +21,13 @@ func About(name string) string {
 	return ""
 }
 
-// plain redeems, and nothing else: unique codes, hot codes, alone or in batches.
-// The other scenarios are compared with it.
 type plain struct {
-	label string
-	// unique codes are used once each, others again and again.
+	label  string
 	unique bool
-	// one is the number of codes that --codes stands for when it is not given.
+	// Default for --codes.
 	codes uint64
 	batch uint64
-	sets  []*Set // one a run
+	sets  []*Set
 }
 
 func (s *plain) prepare(ctx context.Context, b *bench) error {

@@ -1,13 +1,11 @@
 package bench
 
-// The default numbers of codes of a run: what ten seconds on a small machine use
-// up, with room.
+// Default codes per run, enough for ten seconds on a small machine.
 const (
 	uniqueCodes = 1_000_000
 	batchCodes  = 8_000_000
 )
 
-// scenarioTable is what can be measured.
 var scenarioTable = []scenarioEntry{
 	{scenarioOrders, "redeem one code with a customer, line items and the full response; --orders replays a file", func(*Config) scenario { return new(orders) }},
 	{"redeem", "redeem unique codes, one per request", func(*Config) scenario {

@@ -5,9 +5,8 @@ import (
 	"sync/atomic"
 )
 
-// Counter deals out numbers to all lanes of a run: codes that are used once, and
-// keys. Lanes do not take blocks of them, so that small sets are used to their
-// end. It is safe for concurrent use.
+// Counter allocates code and key numbers. Lanes do not reserve blocks, so small sets are fully
+// used. It is safe for concurrent use.
 type Counter struct{ next atomic.Uint64 }
 
 // take returns the first of n numbers.
@@ -17,7 +16,7 @@ func (c *Counter) take(n uint64) uint64 { return c.next.Add(n) - n }
 type Picker struct {
 	first, count uint64
 	unique       *Counter // each code once, in order
-	again        bool     // and after the last from the first
+	again        bool     // wrap around
 	rng          *rand.Rand
 	zipf         *rand.Zipf
 }
@@ -43,12 +42,12 @@ type uses struct {
 	ledger    *Ledger
 	codes     Picker
 	keys      *Counter
-	customers uint64 // 0: nobody is named
-	batch     uint64 // redemptions a request; 0 is one alone
+	customers uint64 // 0 omits the customer
+	batch     uint64 // 0 disables batching
 	credits   func() int64
 }
 
-// Next asks for the next redemption.
+// Next generates a redemption.
 func (s *uses) Next(op *Op) bool {
 	n := max(1, s.batch)
 	code, ok := s.codes.pick(n)
@@ -68,7 +67,7 @@ func (s *uses) Next(op *Op) bool {
 	return true
 }
 
-// Done books the answer.
+// Done records the outcome.
 func (s *uses) Done(op *Op, v *Verdict) bool {
 	s.ledger.note(op, v)
 	return false

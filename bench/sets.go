@@ -10,13 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Set is a campaign with codes in a row, made for one run so that its audit sees
-// that run alone.
+// Set is a campaign with a range of codes. Each run has its own, to isolate its audit.
 type Set struct {
 	Campaign string
 	First    uint64
 	Count    uint64
-	// Limit of uses of each code; 0 is without limit.
+	// Limit is the redemption limit per code; 0 is unlimited.
 	Limit int64
 	// Balance makes the codes gift cards.
 	Balance int64
@@ -24,11 +23,9 @@ type Set struct {
 	oncePerCustomer bool
 }
 
-// importCodes is how many codes one upload has: some hundred megabytes, under
-// the bound of a server and within its patience.
+// importCodes keeps an upload within the server's size and time limits.
 const importCodes = 10_000_000
 
-// campaign is what is asked for to create the campaign of a set.
 func (s *Set) campaign() *wire.CampaignCreate {
 	voucher := &wire.CampaignVoucher{Type: wire.VoucherDiscount,
 		Discount: &wire.Discount{Type: wire.DiscountPercent, PercentOff: wire.Some[wire.Percent](1000)}}
@@ -48,7 +45,6 @@ func (s *Set) campaign() *wire.CampaignCreate {
 	return req
 }
 
-// create makes the campaign of a set.
 func (s *Set) create(ctx context.Context, a Admin) error {
 	if err := a.CreateCampaign(ctx, s.campaign()); err != nil {
 		return fmt.Errorf("create campaign %s: %w", s.Campaign, err)
@@ -56,8 +52,7 @@ func (s *Set) create(ctx context.Context, a Admin) error {
 	return nil
 }
 
-// fill imports the codes of a set. seen, which may be nil, learns how many are
-// there.
+// fill imports the set's codes and reports progress to seen, if non-nil.
 func (s *Set) fill(ctx context.Context, a Admin, codes Codes, seen func(done uint64)) error {
 	for done := uint64(0); done < s.Count; {
 		n := min(importCodes, s.Count-done)
@@ -81,7 +76,6 @@ func (c Codes) csv(first, n uint64) io.Reader {
 	return bufio.NewReaderSize(&csvFile{codes: c, next: first, end: first + n, rest: []byte("Code\n")}, csvBufferBytes)
 }
 
-// csvBufferBytes is what is computed at once.
 const csvBufferBytes = 256 << 10
 
 type csvFile struct {
@@ -105,7 +99,6 @@ func (f *csvFile) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// check finds what no set can be.
 func (s *Set) check() error {
 	if s.Count == 0 || s.Count > CodesMax {
 		return errors.New("a set has 1 to 100,000,000 codes")

@@ -1,30 +1,28 @@
 package bench
 
-// Shape is what requests of a run look like, in any protocol.
+// Shape describes a run's requests independently of the protocol.
 type Shape struct {
 	Codes Codes
-	// KeyPrefix begins every idempotency key and the name of every customer, so that two
-	// measurements share none, nor one with the shop whose server it is.
+	// KeyPrefix namespaces idempotency keys and customer IDs to avoid collisions with existing
+	// data.
 	KeyPrefix string
 	// Amount of every order, in minor units.
 	Amount int64
-	// Customers says that requests name theirs.
+	// Customers includes a customer in each request.
 	Customers bool
-	// Credits says that requests ask gift cards for credits.
+	// Credits includes a gift card amount in each request.
 	Credits bool
-	// Full asks for whole answers; else for minimal ones.
+	// Full requests full responses.
 	Full bool
-	// Lists are what ListFirst and ListDeep ask for: paths of the API.
+	// Lists holds the paths for ListFirst and ListDeep.
 	Lists [2]string
 
 	orders *orders // renders redemption bodies if set
 }
 
 const (
-	// keyDigits number the keys of a run: 2^48 of them, in a fixed width so that
-	// every request has one length.
-	keyDigits = 12
-	// customerDigits do the same for customers.
+	// Fixed widths give all requests the same length.
+	keyDigits      = 12
 	customerDigits = 9
 )
 

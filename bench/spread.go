@@ -2,11 +2,10 @@ package bench
 
 import "slices"
 
-// Spread is a number over several runs.
+// Spread summarizes a metric across runs.
 type Spread struct{ Min, Median, Max float64 }
 
-// spreadOf orders values. Of an even number the median is the lower middle one:
-// a number that was measured.
+// spreadOf uses the lower median, so the result is a measured value.
 func spreadOf(values []float64) Spread {
 	if len(values) == 0 {
 		return Spread{}
@@ -41,8 +40,7 @@ func (p *Phase) Latency(kind, percentile string) Spread {
 	})
 }
 
-// shedAt is the median over the runs of how soon those who were shed were told, in
-// milliseconds.
+// shedAt returns the median shed latency across runs, in milliseconds.
 func (p *Phase) shedAt(kind, percentile string) float64 {
 	return p.Over(func(r *Result) float64 {
 		if k := r.Kind(kind); k != nil {
@@ -60,7 +58,6 @@ func (p *Phase) Sum(f func(*Result) int64) (n int64) {
 	return n
 }
 
-// kinds are the kinds that a phase asked for, in order.
 func (p *Phase) kinds() []string {
 	var out []string
 	for _, name := range kindNames {

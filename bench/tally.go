@@ -7,19 +7,17 @@ import (
 )
 
 const (
-	// latencyMax is the largest latency that is told apart from larger ones.
 	latencyMax = int64(5 * time.Minute)
 	// latencyDigits: three significant digits cost 230 KiB a histogram.
 	latencyDigits = 3
-	// otherNames counts what is beyond namesMax.
-	otherNames = "(others)"
+	otherNames    = "(others)"
 )
 
-// KindTally counts what became of one kind of request. Latencies are in
-// nanoseconds, of answers that were successes or refusals.
+// KindTally counts outcomes for one request kind. Latency covers successes and declines, in
+// nanoseconds.
 type KindTally struct {
 	Latency *hdrhistogram.Histogram
-	// Shed has the latencies of those who were shed; nil while there are none.
+	// Shed holds latencies of shed requests, or nil if there are none.
 	Shed    *hdrhistogram.Histogram
 	Classes [classes]int64
 	// Units counts redemptions: a batch has many.
@@ -28,32 +26,28 @@ type KindTally struct {
 	OverRange int64
 }
 
-// Tally is what a lane counted. A driver fills it without locks; merge joins the
-// lanes.
+// Tally holds a lane's counters. It is not safe for concurrent use.
 type Tally struct {
-	Kinds [kinds]*KindTally // nil for kinds that were not asked for
-	// Refusals and Failures by name; an unknown is counted in Failures by why no
-	// answer came, and who was shed by why.
+	Kinds [kinds]*KindTally // nil for unused kinds
+	// Refusals and Failures are keyed by reason. Failures includes unknown and shed requests.
 	Refusals, Failures map[string]int64
-	// Scheduled to Unfinished are of an open loop (B2); in a closed one, Scheduled
-	// is Sent.
+	// Arrival counts (B2). In a closed loop, Scheduled equals Sent.
 	Scheduled, Sent, Dropped, Unfinished int64
 	// SentLate is how long after their due times requests were sent; nil in a closed
 	// loop.
 	SentLate *hdrhistogram.Histogram
-	// WarmUp counts the requests that were answered and not measured.
+	// WarmUp counts unmeasured requests.
 	WarmUp int64
-	// Slots are the redemptions, or for kinds that redeem nothing the successes,
-	// that ended in each slotWidth since the warm-up.
+	// Slots counts successes per slotWidth after warm-up. Batch items count individually.
 	Slots []uint32
-	// Last is when the last measured answer came, since the start.
+	// Last is the time of the last measured response, relative to the start.
 	Last int64
-	// Requested and Answered are bytes.
+	// Requested and Answered count bytes sent and received.
 	Requested, Answered int64
-	// RanOut says that the script had nothing left before the time was over.
+	// RanOut is set if the script was exhausted early.
 	RanOut bool
 
-	warm int64 // requests that were due before are not measured
+	warm int64 // end of warm-up
 }
 
 func newTally(l *Load) *Tally {
@@ -67,10 +61,8 @@ func newTally(l *Load) *Tally {
 	return t
 }
 
-// measured reports whether a request that was due at an instant counts.
 func (t *Tally) measured(due int64) bool { return due >= t.warm }
 
-// record counts an answer that came at now to a request that was due.
 func (t *Tally) record(k Kind, v *Verdict, due, now int64) {
 	if !t.measured(due) {
 		t.WarmUp++
@@ -196,5 +188,5 @@ func (t *Tally) Class(c Class) (n int64) {
 	return n
 }
 
-// Elapsed is the measured time: from the end of the warm-up to the last answer.
+// Elapsed returns the time from the end of warm-up to the last response.
 func (t *Tally) Elapsed() time.Duration { return time.Duration(max(0, t.Last-t.warm)) }

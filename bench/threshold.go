@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Condition is one under which a measurement fails.
+// Condition is a threshold that fails a benchmark when met.
 type Condition struct {
 	text   string
 	kind   string // of request; empty: the first of a phase
@@ -18,7 +18,7 @@ type Condition struct {
 	value  float64 // of latencies, milliseconds
 }
 
-// metrics of conditions beside percentiles. Counts are summed over the runs.
+// countMetrics are summed across runs.
 var countMetrics = []string{"succeeded", "refused", "unknown", "failed", "shed", "dropped", "unfinished"}
 
 // figureMetrics are figures of a whole measurement: those of overload.
@@ -77,7 +77,6 @@ func parseCondition(text string) (Condition, error) {
 	return c, err
 }
 
-// holds reports whether a value meets the condition.
 func (c *Condition) holds(v float64) bool {
 	switch c.op {
 	case ">":
@@ -90,7 +89,7 @@ func (c *Condition) holds(v float64) bool {
 	return v <= c.value
 }
 
-// Judge enters into Failures every condition that a phase meets.
+// Judge adds each condition that is met to Failures.
 func (r *Report) Judge(conditions []Condition) {
 	for i := range conditions {
 		c := &conditions[i]
@@ -104,7 +103,7 @@ func (r *Report) Judge(conditions []Condition) {
 	}
 }
 
-// judgePhases is Judge for a condition on each phase; false when it speaks of none.
+// judgePhases returns false if c applies to no phase.
 func (r *Report) judgePhases(c *Condition) (met bool) {
 	for _, p := range r.Phases {
 		v, known := c.of(p)
@@ -116,7 +115,7 @@ func (r *Report) judgePhases(c *Condition) (met bool) {
 	return met
 }
 
-// judgeFigures is Judge for a condition on a figure; false when there is none.
+// judgeFigures returns false if c applies to no figure.
 func (r *Report) judgeFigures(c *Condition) (met bool) {
 	for _, f := range r.Figures {
 		if f.Metric == "" || f.Metric != c.metric {
@@ -130,7 +129,6 @@ func (r *Report) judgeFigures(c *Condition) (met bool) {
 	return met
 }
 
-// of is the value that a condition speaks of; false when the phase has none.
 func (c *Condition) of(p *Phase) (float64, bool) {
 	kinds := p.kinds()
 	kind := c.kind
@@ -149,7 +147,6 @@ func (c *Condition) of(p *Phase) (float64, bool) {
 	return float64(total), c.kind == "" || slices.Contains(kinds, c.kind)
 }
 
-// counted is one of countMetrics, of one kind or of all.
 func (r *Result) counted(metric, kind string) (n int64) {
 	switch metric {
 	case "dropped":

@@ -9,33 +9,29 @@ import (
 
 // Config sizes a filter.
 type Config struct {
-	// Keys is how many keys are expected; 0 for DefaultKeys. A filter is never
-	// made smaller than for these.
+	// Keys is the expected number of keys and the minimum capacity; 0 means DefaultKeys.
 	Keys uint64
-	// FalsePositive is the wanted rate at that many keys, from 1e-9 and below 1; 0
-	// for DefaultFalsePositive.
+	// FalsePositive is the target rate at capacity, in [1e-9, 1); 0 means DefaultFalsePositive.
 	FalsePositive float64
 	// BytesMax bounds one generation; 0 for DefaultBytesMax.
 	BytesMax uint64
-	// Incomplete says that there are keys already which will not be added one by
-	// one: every Test is true until a Rebuild has succeeded.
+	// Incomplete makes Test return true until a Rebuild succeeds. Set it if keys already exist.
 	Incomplete bool
 }
 
 const (
-	// DefaultKeys makes a filter of 150 KB, nothing beside an empty shard.
+	// DefaultKeys gives a filter of about 150 KB.
 	DefaultKeys = 100_000
-	// DefaultFalsePositive: of a thousand guesses, one costs a look into the map.
-	// 14.4 bits a key; a rate ten times better costs a third more.
+	// DefaultFalsePositive costs 14.4 bits per key. A rate ten times lower costs a third more.
 	DefaultFalsePositive = 0.001
 	// DefaultBytesMax holds three hundred million keys at the default rate.
 	DefaultBytesMax = 512 << 20
-	// keysMin keeps a filter for a handful of keys from being rebuilt at every one.
+	// keysMin prevents constant rebuilds of a tiny filter.
 	keysMin = 64
 	// keysMax is far beyond what BytesMax can hold; it keeps sizes inside the range
 	// of the library's arithmetic.
 	keysMax = 1 << 40
-	// rateMin: with 40 bits in a key no smaller rate can be had.
+	// rateMin is the lowest useful rate for 40-bit keys.
 	rateMin = 1e-9
 )
 
@@ -48,15 +44,14 @@ type Filter struct {
 	rebuild sync.Mutex // held by the one rebuild that runs
 }
 
-// generations is what Add and Test see at one instant. It is never changed.
+// generations is the immutable state seen by Add and Test.
 type generations struct {
 	current *generation
-	next    *generation // being filled; nil when nothing is rebuilt
-	partial bool        // current lacks keys: Test may not deny (L3)
+	next    *generation // non-nil during a rebuild
+	partial bool        // current lacks keys, so Test must return true (L3)
 }
 
-// New returns an empty filter. The error says which field of the configuration
-// is out of range.
+// New returns an empty filter, or an error if cfg is out of range.
 func New(cfg Config) (*Filter, error) {
 	if cfg.Keys == 0 {
 		cfg.Keys = DefaultKeys
@@ -83,19 +78,17 @@ func (f *Filter) generation(number, keys uint64) *generation {
 	return newGeneration(number, keys, f.cfg.FalsePositive, f.cfg.BytesMax)
 }
 
-// Add records keys: from its return on, Test is true for them (L1). It never fails
-// and never waits for a rebuild. Many keys at once wait for memory together.
+// Add inserts keys; once it returns, Test is true for them (L1). It never blocks on a rebuild.
+// Batches are faster, because their cache misses overlap.
 func (f *Filter) Add(keys ...uint64) { f.addFrom(f.gen.Load(), keys) }
 
-// addFrom is Add after it has looked at the generations.
 func (f *Filter) addFrom(g *generations, keys []uint64) {
 	for {
 		g.current.add(keys)
 		if g.next != nil {
 			g.next.add(keys)
 		}
-		// Looked at again: a rebuild that began since then does not know these keys,
-		// unless its walk happens to come by later than we do.
+		// Recheck: a rebuild that started meanwhile may miss these keys.
 		now := f.gen.Load()
 		if now == g {
 			return
@@ -125,7 +118,7 @@ func (f *Filter) NeedsRebuild() bool {
 	return g.partial || g.current.keys.Load() > g.current.capacity && g.current.bits < f.cfg.BytesMax*8
 }
 
-// Stats is a filter at about one instant.
+// Stats is an approximate snapshot of a filter's counters.
 type Stats struct {
 	Keys uint64 // distinct keys added to the generation in use, or a little fewer
 	Bits uint64
@@ -151,5 +144,5 @@ func (f *Filter) Stats() Stats {
 	return s
 }
 
-// ErrRebuilding means that a rebuild is under way already; it goes on.
+// ErrRebuilding means that another rebuild is in progress.
 var ErrRebuilding = errors.New("filter: a rebuild is under way")

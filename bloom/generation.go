@@ -18,9 +18,8 @@ type generation struct {
 	keys     atomic.Uint64 // additions that set at least one
 }
 
-// newGeneration sizes by the library's estimate, within bytesMax. When that is
-// too little for the keys, the number of hashes that is best for the rate stays:
-// it is right again as soon as there are fewer keys.
+// newGeneration uses the library's size estimate, capped at bytesMax. The hash count is not
+// adjusted for the cap.
 func newGeneration(number, keys uint64, rate float64, bytesMax uint64) *generation {
 	m, k := bloom.EstimateParameters(uint(keys), rate)
 	g := &generation{number: number, bits: uint64(m), hashes: uint64(k), capacity: keys}
@@ -32,13 +31,12 @@ func newGeneration(number, keys uint64, rate float64, bytesMax uint64) *generati
 	return g
 }
 
-// placesMax is how many positions are looked at before the first bit is set: those of
-// two dozen keys at the default rate. No rate that New takes needs more for one key.
+// placesMax is the number of positions prefetched per batch: two dozen keys at the default rate,
+// and at least one at any rate.
 const placesMax = 256
 
-// add sets the bits of keys. Each lies in a word of its own, far from the others, and
-// an atomic change waits for its word alone; so all words are read first, which the
-// processor does side by side.
+// add loads all words before setting any, because loads overlap their cache misses and atomic
+// writes do not.
 func (g *generation) add(keys []uint64) {
 	var places [placesMax]uint64
 	var ones, fresh uint64
@@ -67,7 +65,7 @@ func (g *generation) add(keys []uint64) {
 	}
 }
 
-// set sets the bits at places and counts those that were not.
+// set sets bits and returns how many were clear.
 func (g *generation) set(places []uint64) (ones uint64) {
 	for _, place := range places {
 		word, bit := &g.words[place/64], uint64(1)<<(place%64)
@@ -91,8 +89,7 @@ func (g *generation) test(p *probes) bool {
 // fill is the share of bits that are set.
 func (g *generation) fill() float64 { return float64(g.ones.Load()) / float64(g.bits) }
 
-// falsePositive is the chance that a key which was not added finds all its bits
-// set: fill to the power of the positions, which differ but for a vanishing part.
+// falsePositive estimates the rate as fill^hashes.
 func (g *generation) falsePositive() float64 {
 	return math.Pow(g.fill(), float64(g.hashes))
 }

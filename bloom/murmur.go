@@ -5,10 +5,9 @@ import "math/bits"
 // probes are the four hashes from which every position of a key follows.
 type probes [4]uint64
 
-// probesOf hashes the eight little-endian bytes of key with MurmurHash3 128
-// (x64, seed 0), and again with one byte 0x01 behind them, as
-// bits-and-blooms/bloom/v3 does. Written out for this one length it takes a few
-// nanoseconds and no memory; TestProbesAreTheLibrarys holds the two together.
+// probesOf hashes the eight little-endian bytes of key with MurmurHash3 128 (x64, seed 0), then
+// again with 0x01 appended, as bits-and-blooms/bloom/v3 does. It is specialized to avoid
+// allocation; TestProbesAreTheLibrarys checks equivalence.
 func probesOf(key uint64) probes {
 	k1 := bits.RotateLeft64(key*murmurC1, 31) * murmurC2
 	k2 := bits.RotateLeft64(murmurC2, 33) * murmurC1 // of the ninth byte, 0x01
@@ -47,7 +46,7 @@ func mix(v uint64) uint64 {
 	return v
 }
 
-// at is the i-th position, before it is brought into the range of the bits.
+// at returns the i-th position before reduction modulo the size.
 func (p *probes) at(i uint64) uint64 {
 	return p[i%2] + i*p[2+((i+i%2)%4)/2]
 }

@@ -5,21 +5,17 @@ import (
 	"fmt"
 )
 
-// rebuildCheckKeys is how many keys are added at once, and then the context is looked
-// at: about a hundred microseconds.
+// rebuildCheckKeys is the batch between context checks, about 100 µs.
 const rebuildCheckKeys = 1024
 
-// Rebuild makes the next generation, for twice the given number of keys, fills
-// it through each, and puts it into use. Until then Add goes to both and Test
-// answers from the old one.
+// Rebuild replaces the filter with one sized for twice keys and filled by each. Meanwhile Add
+// writes to both and Test reads the old one.
 //
-// each calls yield for every key that there is, in any order and maybe twice,
-// until yield returns false. It must find every key whose Add returned before
-// each was called; keys added later it may miss. A walk that takes the lock under
-// which Add is called does so. An error of each means that it did not see all of
-// them.
+// each must yield every key whose Add returned before it was called, until yield returns false, or
+// else return an error. Order and duplicates do not matter. A scan under the lock that guards Add
+// satisfies this.
 //
-// An error, from each or of ctx, or ErrRebuilding, means that nothing changed.
+// On any error the filter is unchanged.
 func (f *Filter) Rebuild(ctx context.Context, keys uint64, each func(yield func(key uint64) bool) error) error {
 	if !f.rebuild.TryLock() {
 		return ErrRebuilding
@@ -30,7 +26,7 @@ func (f *Filter) Rebuild(ctx context.Context, keys uint64, each func(yield func(
 	f.gen.Store(&generations{current: before.current, next: next, partial: before.partial})
 	done := false
 	defer func() {
-		if !done { // also when each panics: an Add must not fill a generation for ever
+		if !done { // also on panic, or Add would keep filling the abandoned generation
 			f.gen.Store(before)
 		}
 	}()
@@ -56,6 +52,6 @@ func fillFrom(ctx context.Context, g *generation, each func(yield func(key uint6
 		return err
 	}
 	g.add(keys)
-	// After the walk too: one that was told to stop has not seen all keys.
+	// A cancelled scan is incomplete.
 	return ctx.Err()
 }

@@ -11,14 +11,15 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// The journal is the audit log: from the second version of the log on, a record says who has made the
-// change and what was there before, and is chained to the record before it. Nobody can change one, or
-// leave one out, without changing all that follow; whoever has kept a later one notices.
+// The journal is the audit log. From log version 2, each record holds its actor and previous values
+// and is hash-chained to its predecessor. A copy of any later record exposes tampering or
+// omissions.
 
-// ActorStaff marks an actor that is a member of the staff; the rest is the ordinal of her document.
+// ActorStaff flags an actor as a team member. The other bits are the ordinal of the member's
+// document.
 const ActorStaff = 1 << 31
 
-// Change is what became of a field. What was not there, or is not recorded, is left out.
+// Change is a changed field. Absent and unrecorded values are omitted.
 type Change struct {
 	Field  string          `json:"field"`
 	Before json.RawMessage `json:"before,omitempty"`
@@ -26,38 +27,38 @@ type Change struct {
 }
 
 const (
-	// auditVersion is the active version of the log from which on records are sealed: older nodes do not.
+	// auditVersion is the first log version with chained records.
 	auditVersion = 2
-	// membersVersion is the one from which on a long object is recorded by its members that have changed, and what
-	// was in force before is left out.
+	// membersVersion is the first log version that diffs long objects by member and omits
+	// formerField.
 	membersVersion = 3
-	// ChangesMax is more than any object has fields.
+	// ChangesMax bounds the changes in a record. It exceeds any object's field count.
 	ChangesMax = 64
-	// changeBytesMax bounds a value: the record says what was changed, and does not keep it.
+	// changeBytesMax is the longest value recorded verbatim.
 	changeBytesMax = 512
 )
 
-// formerField has secrets of a webhook that go on to sign, and terms of a campaign that older codes keep.
+// formerField holds a webhook's previous secrets or a campaign's previous terms.
 const formerField = "former"
 
-// hiddenFields say nothing of what somebody did, or would tell a secret.
+// hiddenFields are bookkeeping fields and secrets, which are never audited.
 var hiddenFields = [...]string{"id", "ordinal", "project", "kind", "created", "updated", "version",
 	"token", "previous", "previous_until", "ended", "password", "link", "factor", "step", "backup", "digest", "secret", "from",
 	"maker", "asker", "person", "decider"}
 
-// auditedDocuments are the kinds whose values are recorded. Others may hold customers: of these the names of
-// fields are, so that a customer can be erased.
+// auditedDocuments are the kinds whose values are recorded. Others may contain customer data, which
+// must remain erasable, so only their field names are recorded.
 var auditedDocuments = [...]DocumentKind{DocumentBranch, DocumentTill, DocumentProduct, DocumentSKU, DocumentCategory, DocumentSchema, DocumentTier, DocumentStack,
 	DocumentReward, DocumentEarningRule, DocumentAssignment, DocumentTerms, DocumentStaff, DocumentMailText, DocumentWebhook, DocumentSink, DocumentSource,
 	DocumentAutomations, DocumentLoyaltyTier, DocumentRequest, DocumentKept}
 
-// Note records what a shard did, or a customer's change: what no command of the catalog says.
+// Note adds an audit record for a change outside the catalog, such as to a code or customer.
 type Note struct {
 	Project uint32   `json:"project"`
-	Event   string   `json:"event"` // as "voucher.balance_changed"
+	Event   string   `json:"event"` // for example "voucher.balance_changed"
 	Object  string   `json:"object"`
 	Changes []Change `json:"changes,omitempty"`
-	// Of is the id of the change, by which one finds whether it was noted.
+	// Of is the ID of the change, for detecting whether it was already recorded.
 	Of string `json:"of,omitempty"`
 }
 
@@ -87,18 +88,18 @@ func (b *Note) apply(x *txn) Reply {
 	return x.done(b.Object, 0)
 }
 
-// recorded returns a record that this command has made: nobody else reads it yet.
+// recorded returns a record of this command, which is unpublished and may be modified.
 func (x *txn) recorded(seq uint64) *Record {
 	r, _ := x.next.journal.at(key64(seq))
 	return r
 }
 
-// seal completes what the command has recorded.
+// seal adds actor names, changes and chain hashes to the command's records.
 func (x *txn) seal(before *root) {
 	for seq := before.lastSeq + 1; seq <= x.next.lastSeq; seq++ {
 		r := x.recorded(seq)
 		if d, ok := x.next.documentIDs.get(r.Object); ok && d.Kind == DocumentStaffSession {
-			r.Actor = d.Parent | ActorStaff // who signs in is known only then
+			r.Actor = d.Parent | ActorStaff // a sign-in has no actor beforehand
 		}
 		if r.By = x.next.actorName(r.Actor, before); r.Changes == nil {
 			old, now := before.fieldsOf(r.Object), x.next.fieldsOf(r.Object)
@@ -113,10 +114,10 @@ func (x *txn) seal(before *root) {
 	}
 }
 
-// actorName is who an actor is now; a record keeps it for when the actor has gone.
+// actorName returns the actor's current name, which records keep after the actor is deleted.
 func (r *root) actorName(actor uint32, before *root) string {
 	if actor&ActorStaff != 0 {
-		for _, state := range []*root{r, before} { // who has deleted herself was there before
+		for _, state := range []*root{r, before} { // a member may have deleted their own account
 			if d, ok := state.documents.at(key32(actor &^ ActorStaff)); ok {
 				return d.Key
 			}
@@ -132,7 +133,7 @@ func (r *root) actorName(actor uint32, before *root) string {
 	return ""
 }
 
-// fieldsOf are the fields of an object, by its public id; nil where there is none.
+// fieldsOf returns the auditable fields of the object with a public ID, or nil.
 func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 	var object any
 	recorded := true
@@ -144,7 +145,7 @@ func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 		object = m
 	} else if rule, ok := r.ruleIDs.get(id); ok {
 		now := *rule
-		now.Earlier = nil // the log has them as changes
+		now.Earlier = nil // already recorded as changes
 		object = &now
 	} else if d, ok := r.documentIDs.get(id); ok && d.Kind != DocumentStaffSession {
 		object, recorded = d, slices.Contains(auditedDocuments[:], d.Kind)
@@ -154,7 +155,7 @@ func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 	fields := fieldsIn(mustMarshal(object))
 	if body, ok := fields["body"]; ok {
 		delete(fields, "body")
-		delete(fields, "parent") // numbers that mean nothing outside
+		delete(fields, "parent") // internal ordinals
 		delete(fields, "campaign")
 		maps.Copy(fields, fieldsIn(body))
 	}
@@ -170,10 +171,10 @@ func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 	return fields
 }
 
-// hashMark begins what stands for a value that is compared, and not recorded.
+// hashMark prefixes the hash of a value that is compared but not recorded.
 const hashMark = "#"
 
-// fieldsIn reads an object; what is none has no fields.
+// fieldsIn decodes a JSON object. Other values yield an empty map.
 func fieldsIn(text []byte) map[string]json.RawMessage {
 	fields := map[string]json.RawMessage{}
 	if json.Unmarshal(text, &fields) != nil {
@@ -182,7 +183,7 @@ func fieldsIn(text []byte) map[string]json.RawMessage {
 	return fields
 }
 
-// changesBetween lists the fields that differ, by name. byMembers goes into objects that are too long for that.
+// changesBetween lists differing fields by name. byMembers recurses into long objects.
 func changesBetween(before, after map[string]json.RawMessage, byMembers bool) (changes []Change) {
 	all := map[string]json.RawMessage{}
 	maps.Copy(all, before)
@@ -204,12 +205,12 @@ func changesBetween(before, after map[string]json.RawMessage, byMembers bool) (c
 	return changes
 }
 
-// NewChange is a change for a Note. A value that is too long is given by its length.
+// NewChange returns a Change for a Note, replacing oversized values with their length.
 func NewChange(field string, before, after json.RawMessage) Change {
 	return Change{field, recordedValue(before), recordedValue(after)}
 }
 
-// isObject reports a value that has members, or is not there.
+// isObject reports whether value is an object or absent.
 func isObject(value json.RawMessage) bool { return len(value) == 0 || value[0] == '{' }
 
 func recordedValue(value json.RawMessage) json.RawMessage {
@@ -222,12 +223,12 @@ func recordedValue(value json.RawMessage) json.RawMessage {
 	return value
 }
 
-// chained is the SHA-256 over the chain up to the record before, and this record.
+// chained returns the SHA-256 of the previous chain hash and r.
 func (r *Record) chained(before *Record) Digest256 {
 	h := sha256.New()
 	if before != nil {
 		link := before.Chain
-		if link == (Digest256{}) { // from before there was a chain
+		if link == (Digest256{}) { // predates chaining
 			link = sha256.Sum256(mustMarshal(before))
 		}
 		h.Write(link[:])
@@ -238,8 +239,8 @@ func (r *Record) chained(before *Record) Digest256 {
 	return Digest256(h.Sum(nil))
 }
 
-// VerifyChain reports what is wrong with a record that follows another one in the journal; nil is the
-// beginning of what is known.
+// VerifyChain checks that r directly follows before and that the chain is intact. A nil before
+// starts the chain.
 func (r *Record) VerifyChain(before *Record) error {
 	switch {
 	case before == nil:
@@ -254,10 +255,10 @@ func (r *Record) VerifyChain(before *Record) error {
 	return nil
 }
 
-// Text is the record as it is chained.
+// Text returns the record's canonical JSON.
 func (r *Record) Text() []byte { return mustMarshal(r) }
 
-// ReadRecord reads what Text has written.
+// ReadRecord decodes the output of Record.Text.
 func ReadRecord(text []byte) (*Record, error) {
 	r := new(Record)
 	if err := unmarshal(text, r); err != nil {
@@ -266,7 +267,7 @@ func ReadRecord(text []byte) (*Record, error) {
 	return r, nil
 }
 
-// JournalBefore visits the records below a sequence, the newest first; 0 begins with the last.
+// JournalBefore visits the records below a sequence, newest first. 0 starts at the end.
 func (v View) JournalBefore(before uint64, visit func(*Record) bool) {
 	if before == 0 || before > v.r.lastSeq {
 		before = v.r.lastSeq + 1

@@ -6,8 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// CreateCampaign opens a campaign. With a Job, the job that fills it is created in
-// the same entry, so no crash leaves a campaign whose codes nobody makes.
+// CreateCampaign creates a campaign. An optional Job is created atomically with it, so a crash
+// cannot leave it without codes.
 type CreateCampaign struct {
 	Project       uint32          `json:"project"`
 	Name          string          `json:"name"`
@@ -37,27 +37,26 @@ type CreateCampaign struct {
 	DisplayName  string          `json:"display_name,omitempty" since:"3"`
 	DisplayNames json.RawMessage `json:"display_names,omitempty" since:"3"`
 	Exclusive    bool            `json:"exclusive,omitempty" since:"3"`
-	// Draft: the campaign is not enabled before SetCampaignEnabled, and says so.
+	// Draft marks the campaign as a draft, inactive until SetCampaignEnabled.
 	Draft bool `json:"draft,omitempty"`
-	// Rule is the ordinal of a validation rule that the campaign follows; 0 is none.
+	// Rule is the ordinal of a validation rule to assign, or 0.
 	Rule uint32 `json:"rule,omitempty"`
-	// MoreRules are others beside it.
+	// MoreRules are additional rules.
 	MoreRules []uint32 `json:"more_rules,omitempty"`
 }
 
-// SetCampaignEnabled switches a campaign. It raises the fence even when the
-// campaign stands that way already: an earlier switch may not have been
-// acknowledged yet, and this answer must not overtake it (P7).
+// SetCampaignEnabled enables or disables a campaign. It raises the fence even without a change,
+// since an earlier identical command may be unacknowledged (P7).
 type SetCampaignEnabled struct {
 	Project  uint32 `json:"project"`
 	Campaign uint32 `json:"campaign"`
 	Enabled  bool   `json:"enabled"`
-	// Basis, when not 0, is the version that the caller looked at; another one is Reevaluate.
+	// Basis, if nonzero, is the expected version. A mismatch returns Reevaluate.
 	Basis uint64 `json:"basis,omitempty" since:"3"`
 }
 
-// DeleteCampaign leaves a tombstone: the name is free again, the id and the
-// ordinal never are. A Job may come with it, to delete the codes.
+// DeleteCampaign leaves a tombstone, freeing the name but never the ID or ordinal. An optional Job
+// deletes the codes.
 type DeleteCampaign struct {
 	Project  uint32  `json:"project"`
 	Campaign uint32  `json:"campaign"`
@@ -71,7 +70,7 @@ func (*DeleteCampaign) kind() Kind     { return KindDeleteCampaign }
 func (b *CreateCampaign) scope() (uint32, string) { return b.Project, b.Name }
 func (b *DeleteCampaign) scope() (uint32, string) { return b.Project, "" }
 
-// scope tells the two operations apart: they share a kind, not their keys.
+// scope gives enabling and disabling separate key scopes.
 func (b *SetCampaignEnabled) scope() (uint32, string) {
 	return b.Project, switched("campaign", b.Enabled)
 }
@@ -177,7 +176,6 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 	return m, coupon.OK
 }
 
-// rules are the ordinals of all rules that the campaign follows.
 func (b *CreateCampaign) rules() []uint32 {
 	if b.Rule == 0 {
 		return nil
@@ -185,7 +183,7 @@ func (b *CreateCampaign) rules() []uint32 {
 	return append([]uint32{b.Rule}, b.MoreRules...)
 }
 
-// mintFor makes the ids of a campaign that is not alone in its command.
+// mintFor derives IDs from the ordinal, for commands that create several campaigns.
 func (x *txn) mintFor(prefix string, campaign uint32) string {
 	return x.next.cluster.derived.FormatCatalogID(prefix, idNumber(x.next.cluster.Generation, documentNumbers|uint64(campaign)))
 }

@@ -7,19 +7,17 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Limit bounds what the codes of a campaign give. Its words are the API's, opaque
-// here; how much was taken is counted in the shards.
+// Limit caps a campaign's usage, which the shards count. Its strings are opaque API values.
 type Limit struct {
 	Scope      string `json:"scope"`
-	Identifier string `json:"identifier,omitempty"` // the name of what is counted by, in a scope that has one
+	Identifier string `json:"identifier,omitempty"` // the identifier to count by, if the scope has one
 	Period     string `json:"period,omitempty"`     // empty for all time
-	Measure    string `json:"measure"`              // what Most is a number of
+	Measure    string `json:"measure"`              // the unit of Most
 	Most       int64  `json:"most"`
 }
 
-// AppendIdentity appends what makes l the limit that it is, and that is not its
-// number: raising a limit does not give back what was taken. Shards count under a
-// hash of these bytes, so they never change.
+// AppendIdentity appends every field except Most, so that changing the maximum preserves usage.
+// Counters are keyed by a hash of these bytes, so the encoding must not change.
 func (l *Limit) AppendIdentity(dst []byte) []byte {
 	for _, word := range [...]string{l.Scope, l.Identifier, l.Period, l.Measure} {
 		dst = append(binary.AppendUvarint(dst, uint64(len(word))), word...)

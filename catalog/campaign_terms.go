@@ -5,29 +5,28 @@ import (
 	"reflect"
 )
 
-// CampaignTerms are what the codes of a campaign give, and how often.
+// CampaignTerms are the discount and use limits of a campaign's codes.
 type CampaignTerms struct {
 	Discount    []byte `json:"discount,omitempty"`
 	Quantity    int64  `json:"quantity"` // as in VoucherSpec
 	PerCustomer int64  `json:"per_customer,omitempty"`
 }
 
-// FormerTerms held until the change at a catalog index. What was redeemed before keeps them.
+// FormerTerms were in effect until a catalog index, and still apply to earlier redemptions.
 type FormerTerms struct {
 	Until uint64 `json:"until"`
 	CampaignTerms
 }
 
-// FormerTermsMax bounds what a campaign remembers. What is older is told as the oldest that is
-// known.
+// FormerTermsMax bounds the terms history. Older redemptions get the oldest retained terms.
 const FormerTermsMax = 32
 
 func (m *Campaign) terms() CampaignTerms {
 	return CampaignTerms{m.Voucher.Discount, m.Voucher.Quantity, m.Voucher.PerCustomer}
 }
 
-// TermsAt returns the terms that held for what was evaluated at a catalog index, and whether
-// they were others than today's. A code without a campaign may be used once.
+// TermsAt returns the terms at a catalog index and whether they have changed since. A nil campaign
+// allows one use.
 func (m *Campaign) TermsAt(index uint64) (t CampaignTerms, changed bool) {
 	if m == nil {
 		return CampaignTerms{Quantity: 1}, false
@@ -42,13 +41,13 @@ func (m *Campaign) TermsAt(index uint64) (t CampaignTerms, changed bool) {
 	return t, changed
 }
 
-// since notes that an update changed what the codes of old give. From then on the campaign
-// says when that was, so that a copy from before can be told.
+// since timestamps an update that affects redemptions, so stale copies can be detected, and saves
+// the old terms.
 func (m *Campaign) since(old *Campaign, now int64, index uint64) {
 	if !m.decides(old) {
 		return
 	}
-	m.Updated = max(now, old.Updated+1) // no other change has this time
+	m.Updated = max(now, old.Updated+1) // unique per change
 	m.Terms = m.Updated
 	if !reflect.DeepEqual(m.terms(), old.terms()) {
 		former := append([]FormerTerms{{index, old.terms()}}, old.Former...)
@@ -56,11 +55,10 @@ func (m *Campaign) since(old *Campaign, now int64, index uint64) {
 	}
 }
 
-// Decides reports whether an update would change what decides about the codes of a campaign,
-// and not only how it is described.
+// Decides reports whether the update affects redemptions rather than only descriptive fields.
 func (b *UpdateCampaign) Decides(m *Campaign) bool { return b.On(m).decides(m) }
 
-// On is a campaign as an update would leave it.
+// On returns a copy of m with the update applied.
 func (b *UpdateCampaign) On(m *Campaign) *Campaign {
 	changed := *m
 	b.onto(&changed)

@@ -7,17 +7,16 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// UpdateCampaign changes the fields it names and no others: what is left alone is
-// not rewritten, so two people editing different fields both succeed. null
-// clears. Metadata is merged key by key, and a key whose value is null goes.
+// UpdateCampaign patches a campaign, so concurrent edits to different fields both succeed. null
+// clears a field. Metadata is merged by key, and null removes a key.
 type UpdateCampaign struct {
 	Project  uint32 `json:"project"`
 	Campaign uint32 `json:"campaign"`
-	// Basis, when not 0, is the version that the caller looked at; another one is
-	// Reevaluate. For checks that span fields, such as start before end.
+	// Basis, if nonzero, is the expected version, for checks that span fields. A mismatch returns
+	// Reevaluate.
 	Basis uint64 `json:"basis,omitempty"`
-	// Dated: the campaign notes what its terms were, and when they changed. Commands from
-	// before there was such a field leave the campaign that they always left (C1).
+	// Dated records the previous terms and the time of the change. Older commands lack it and
+	// replay unchanged (C1).
 	Dated       bool                   `json:"dated,omitempty"`
 	Name        Patch[string]          `json:"name,omitzero"`
 	Description Patch[string]          `json:"description,omitzero"`
@@ -29,8 +28,8 @@ type UpdateCampaign struct {
 	Protected   Patch[bool]            `json:"protected,omitzero"`
 	Metadata    Patch[json.RawMessage] `json:"metadata,omitzero"`
 	Voucher     VoucherPatch           `json:"voucher,omitzero"`
-	// Limits are replaced as a whole. One that stays the limit it was (AppendIdentity)
-	// keeps what was counted, whatever its number becomes.
+	// Limits is replaced as a whole. A limit with the same identity keeps its usage; see
+	// Limit.AppendIdentity.
 	Limits         Patch[[]Limit] `json:"limits,omitzero"`
 	TimeZone       Patch[string]  `json:"time_zone,omitzero"`
 	SessionSeconds Patch[int64]   `json:"session_seconds,omitzero"`
@@ -47,12 +46,12 @@ type UpdateCampaign struct {
 	DisplayName  Patch[string]          `json:"display_name,omitzero" since:"3"`
 	DisplayNames Patch[json.RawMessage] `json:"display_names,omitzero" since:"3"`
 	Exclusive    Patch[bool]            `json:"exclusive,omitzero" since:"3"`
-	// Rules are the ordinals of the validation rules that the campaign follows from now on.
+	// Rules replaces the assigned validation rules, by ordinal.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
 }
 
-// VoucherPatch changes what codes made from now on get, and what codes that refer
-// to their campaign mean.
+// VoucherPatch changes a campaign's code template. It affects new codes and the values that
+// existing codes inherit.
 type VoucherPatch struct {
 	Discount    Patch[[]byte]          `json:"discount,omitzero"`
 	GiftAmount  Patch[int64]           `json:"gift_amount,omitzero"`
@@ -199,8 +198,8 @@ func (p *VoucherPatch) onto(s *VoucherSpec, changed *[]string) {
 	p.PointsEnd.onto(&s.PointsEnd, "voucher.points_end", changed)
 }
 
-// mergeObjects merges the top level of two JSON objects that were checked before;
-// keys come out sorted, null removes one. Values are carried over as they stand.
+// mergeObjects shallowly merges two validated JSON objects. Keys are sorted, null removes a key,
+// and values are copied verbatim.
 func mergeObjects(into, merge json.RawMessage) json.RawMessage {
 	merged := map[string]json.RawMessage{}
 	for _, object := range []json.RawMessage{into, merge} {

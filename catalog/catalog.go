@@ -7,9 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Catalog is the replicated state machine. Apply, Snapshot and Restore belong to
-// one goroutine; everything that reads takes a View, from any number of
-// goroutines, and is never held up by a change nor holds one up.
+// Catalog is the replicated state machine. Apply, Snapshot and Restore must run on one goroutine.
+// Readers use a View and never block or are blocked.
 type Catalog struct {
 	state atomic.Pointer[root]
 }
@@ -21,30 +20,28 @@ func New() *Catalog {
 	return c
 }
 
-// Reply is the answer to one command. It is a plain value.
+// Reply is the result of a command.
 type Reply struct {
 	Outcome  coupon.Outcome `json:"outcome"`
 	Replayed bool           `json:"-"` // an earlier success of the same key
-	// Index and Stamp are those of the change: of the first one for a replay.
+	// Index and Stamp identify the change; for a replay, the original one.
 	Index uint64 `json:"index"`
 	Stamp int64  `json:"stamp"`
-	// ID and Ordinal name what was created or changed.
+	// ID and Ordinal identify the affected object.
 	ID      string `json:"id,omitempty"`
 	Ordinal uint32 `json:"ordinal,omitempty"`
-	// JobID and Job name the job that came with the command, if any.
+	// JobID and Job identify the job that the command created, if any.
 	JobID string `json:"job_id,omitempty"`
 	Job   uint32 `json:"job,omitempty"`
-	// Fence is what the shards must have raised before the change is acknowledged,
-	// also when this is a replay; the zero value for changes that need none.
+	// Fence, if nonzero, must be raised on all shards before acknowledging, even for a replay.
 	Fence Fence `json:"fence,omitzero"`
 }
 
 func refuse(why coupon.Outcome) Reply { return Reply{Outcome: why} }
 
-// Apply executes one committed entry: at most one command, for its position in
-// the log is the identity of what it creates. replies has one place per command,
-// or is nil while nobody waits. It keeps nothing of commands. An error wraps
-// ErrUnreadable and means that the group must stop; nothing was changed.
+// Apply executes a committed entry without retaining commands. An entry has at most one command,
+// because new IDs derive from its index. replies must be nil or as long as commands. An error wraps
+// ErrUnreadable, leaves the state unchanged and must stop the group.
 func (c *Catalog) Apply(index uint64, stamp int64, version uint32, commands [][]byte, replies []Reply) error {
 	before := c.state.Load()
 	switch {
@@ -73,7 +70,7 @@ func (c *Catalog) Apply(index uint64, stamp int64, version uint32, commands [][]
 	return nil
 }
 
-// TurnBack sets replicated time back, as an operator said, in an entry of its own.
+// TurnBack sets replicated time back, as a separate entry requested by an operator.
 func (c *Catalog) TurnBack(index uint64, stamp int64) error {
 	before := c.state.Load()
 	if index <= before.index || index > indexMax {
@@ -85,17 +82,16 @@ func (c *Catalog) TurnBack(index uint64, stamp int64) error {
 	return nil
 }
 
-// txn is one command at work on its own copy of the state.
+// txn applies one command to a private copy of the state.
 type txn struct {
 	next    root
 	header  Header
-	version uint32 // of the log, as it is active
-	reply   Reply  // what done returns; filled by raise and addJob on the way
+	version uint32 // active log version
+	reply   Reply  // filled incrementally
 }
 
-// execute runs one command, in the fixed order: receipt, not_after, the actor's
-// key, then the refusals of the command, then the change. A refusal leaves r as
-// it was but for receipts whose time is over.
+// execute checks the receipt, deadline and actor, then applies the command. A rejection changes
+// nothing except for sweeping expired receipts.
 func execute(r *root, h Header, body Body, version uint32) Reply {
 	r.sweepReceipts()
 	x := &txn{next: *r, header: h, version: version}
@@ -122,7 +118,7 @@ func execute(r *root, h Header, body Body, version uint32) Reply {
 	return reply
 }
 
-// hasActor reports whether a key is open, or a member of the staff there.
+// hasActor reports whether the actor is an unrevoked key or an existing team member.
 func (r *root) hasActor(actor uint32) bool {
 	if actor&ActorStaff != 0 {
 		d, ok := r.documents.at(key32(actor &^ ActorStaff))
@@ -132,7 +128,6 @@ func (r *root) hasActor(actor uint32) bool {
 	return ok && k.Revoked == 0
 }
 
-// done is the reply of a command that succeeds.
 func (x *txn) done(id string, ordinal uint32) Reply {
 	x.reply.Outcome = coupon.OK
 	x.reply.Index, x.reply.Stamp = x.next.index, x.next.now
@@ -140,8 +135,8 @@ func (x *txn) done(id string, ordinal uint32) Reply {
 	return x.reply
 }
 
-// doneIfRoom is done for commands that make the state grow. What only switches,
-// revokes, deletes or finishes never asks for room: it must work when all is full.
+// doneIfRoom is txn.done for commands that grow the state. Disabling, revoking, deleting and
+// finishing must work even when it is full.
 func (x *txn) doneIfRoom(id string, ordinal uint32) Reply {
 	if x.full() {
 		return refuse(coupon.CapacityExceeded)
@@ -151,13 +146,12 @@ func (x *txn) doneIfRoom(id string, ordinal uint32) Reply {
 
 func (x *txn) full() bool { return x.next.bytes > StateBytesMax }
 
-// mint makes the public id of what this command creates.
+// mint returns the public ID of the object that this command creates.
 func (x *txn) mint(prefix string) string {
 	return x.next.cluster.derived.FormatCatalogID(prefix, idNumber(x.next.cluster.Generation, x.next.index))
 }
 
-// The look-ups of commands see one project only: what belongs to another one
-// does not exist (C6).
+// Command lookups are restricted to one project (C6).
 
 func (x *txn) project(ordinal uint32) *Project {
 	p, _ := x.next.projects.at(key32(ordinal))

@@ -7,19 +7,17 @@ import (
 	"unicode/utf8"
 )
 
-// InvalidError says which field of a command is outside what the catalog can
-// hold. Encode returns it before anything was proposed; inside Apply it means
-// that a committed command cannot be understood.
+// InvalidError reports an invalid command field. Encode returns it before proposing; in Apply it
+// means that a committed command is unreadable.
 type InvalidError struct {
 	Field  string // the JSON name
 	Reason string
 }
 
-// Error names the field and what is wrong with it.
+// Error returns the field and reason.
 func (e *InvalidError) Error() string { return fmt.Sprintf("catalog: %s: %s", e.Field, e.Reason) }
 
-// checker keeps the first thing that is wrong. Each check is about shape only,
-// never about state: the same command passes or fails everywhere.
+// checker collects the first validation error. Checks must not depend on state.
 type checker struct{ err error }
 
 func (c *checker) that(ok bool, field, reason string) {
@@ -41,7 +39,7 @@ func (c *checker) text(field, s string, least, most int) {
 	if len(s) > most {
 		c.that(false, field, fmt.Sprintf("%d bytes, at most %d", len(s), most))
 	}
-	// A string that is no UTF-8 would come back from JSON longer than it went in.
+	// Invalid UTF-8 would grow in a JSON round trip.
 	c.that(utf8.ValidString(s), field, "not valid UTF-8")
 }
 
@@ -64,7 +62,7 @@ func (c *checker) raw(field string, raw json.RawMessage, most int) {
 	c.that(bytes.HasPrefix(bytes.TrimLeft(raw, " \t\r\n"), []byte("{")), field, "not a JSON object")
 }
 
-// depth is how deep brackets nest outside strings. It needs no valid JSON.
+// depth returns the maximum bracket nesting. raw need not be valid JSON.
 func depth(raw []byte) int {
 	deepest, level, inString := 0, 0, false
 	for i := 0; i < len(raw); i++ {

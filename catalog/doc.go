@@ -1,76 +1,32 @@
-// Package catalog is the small, slow-moving part of a cluster's state, the same
-// on every node: what the cluster is, projects, keys, campaigns, validation rules,
-// jobs, the fence raises that the shards still owe, and a journal of who changed what.
+// Package catalog holds the small, slowly changing state replicated to every node: cluster
+// identity, projects, API keys, campaigns, validation rules, jobs, pending fences and the audit
+// journal.
 //
-// It is a deterministic state machine without I/O, clock or chance. Commands come
-// out of a replicated log, one an entry, and the position of an entry is the
-// catalog index: the identity of what the entry creates, the version of what it
-// changes, and the number by which evaluations and fences are compared.
+// It is a deterministic state machine without I/O, clock or randomness. Each log entry holds one
+// command. Its position, the catalog index, identifies new objects, versions changed ones, and
+// orders evaluations against fences. Codes and customers belong to package shard, and discounts are
+// opaque bytes.
 //
-// What it promises:
+// # Invariants
 //
-//   - C1  The same entries give the same state, the same replies and the same
-//     snapshot bytes, on every machine and after any Restore.
-//   - C2  Time never goes back: it is max(last, stamp) (P9).
-//   - C3  A refusal changes nothing, whatever had been changed before it was found:
-//     a command works on its own copy. Its order: receipt, not_after, the actor's
-//     key, the command's own refusals, bounds.
-//   - C4  What Encode returns decodes, everywhere and for ever. What cannot be
-//     understood stops the group (ErrUnreadable); nothing is skipped.
-//   - C5  A published object never changes. A View is one consistent state and
-//     knows its index; readers and Apply never wait for each other.
-//   - C6  A command names its project and sees no other one's objects.
-//   - C7  Ids and ordinals are never reused. Names are, after a delete. With a new
-//     generation that holds for ids over a restore from a backup too.
-//   - C8  The journal's sequence grows by one. It is bounded: the oldest records
-//     go first, and a reader can see that they went.
-//   - C9  A success under a key is answered the same for at least 24 hours of
-//     replicated time; another request under it is KeyConflict (P3). When the
-//     memory of keys is full the command is refused; nothing younger is forgotten.
-//     The key of a job that is undone is given up.
-//   - C10 A change that a redemption must not overtake leaves a pending fence in
-//     the same entry; it stays until FenceDone (P7). Switching, revoking, deleting
-//     and finishing never fail for want of room in the state; under a key they may
-//     for want of room to remember it (C9).
-//
-// What it refuses to do: decide about codes (that is a shard's), evaluate (it
-// stores discounts as bytes), hold personal data, wait, or look at a clock.
-//
-// # Files
-//
-// Objects, their commands, and what these change:
-//
-//	project.go          projects; project_public_keys.go what public keys may do, project_stacking.go rules for several
-//	                    codes
-//	key.go              access keys and their tokens: when one opens, and until when
-//	key_signing.go      the key that signs bearer tokens
-//	campaign.go         makes, switches and deletes a campaign
-//	campaign_update.go  which fields of a campaign change
-//	campaign_limit.go   limits of a campaign; when a changed one counts anew
-//	campaign_terms.go   discounts and limits that a campaign had before they were changed
-//	rule.go             validation rules, and which campaigns follow them; rule_view.go reads them
-//	job.go              jobs, and how far they are
-//	document.go         objects that are only stored: products, rewards, the team, webhooks. A new kind begins here
-//	document_bulk.go    many of them at once; document_view.go reads them
-//	object.go           the fields of projects, campaigns, keys and jobs
-//
-// What concerns every command:
-//
-//	catalog.go          applies one: the order in which it is refused
-//	command.go          the kinds of commands, and how they are written
-//	check.go            what a field may say; limits.go how long and how many
-//	patch.go            a field that is changed, cleared or left alone
-//	fence.go            changes that no redemption may overtake
-//	receipt.go          how long a key is remembered, and what a retry is answered
-//	audit.go            which changes the audit log shows, and which it hides
-//	journal.go          who changed what, and the events of campaigns; the oldest are dropped beyond JournalMax
-//	since.go            which commands and fields older nodes cannot read
-//	generation.go       ids that are not given out again after a restore
-//
-// The state:
-//
-//	state.go            the tables; tree.go how one is stored
-//	view.go             readers; list.go pages of lists
-//	one_log.go          the state of a directory whose logs a restore joins
-//	snapshot.go         writes the state and restores it
+//   - C1 The same entries produce the same state, replies and snapshot bytes, on every node and
+//     after any Restore.
+//   - C2 Time is monotonic: max(last, stamp) (P9).
+//   - C3 A rejected command changes nothing, because it works on a copy. The order of checks is
+//     receipt, deadline, actor, command-specific checks, limits.
+//   - C4 The output of Encode always decodes. An unreadable command stops the group (ErrUnreadable)
+//     and is never skipped.
+//   - C5 Published objects are immutable. A View is a consistent state at one index. Readers and
+//     Apply never block each other.
+//   - C6 A command sees only the objects of its project.
+//   - C7 IDs and ordinals are never reused; names can be, after deletion. A new generation keeps
+//     IDs unique across a restore from backup.
+//   - C8 Journal sequences are consecutive. The journal is bounded, and readers can detect dropped
+//     records.
+//   - C9 A success is replayed for its idempotency key for at least 24 hours of replicated time,
+//     and a different request gets KeyConflict (P3). A full receipt table rejects commands instead
+//     of evicting early. Undoing a job releases its key.
+//   - C10 A change that redemptions must observe atomically adds a pending fence, which remains
+//     until FenceDone (P7). Disabling, revoking, deleting and finishing never fail on the state
+//     size limit, but may on the receipt limit (C9).
 package catalog

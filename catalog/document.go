@@ -7,18 +7,17 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Document is an object of a project whose content the catalog stores and never looks
-// into: a product, a segment, a promotion tier. What all of them need is written once:
-// ids, a key that is unique among those of a kind, a parent, versions and lists.
+// Document is a project object with an opaque body, such as a product, segment or promotion tier.
+// The catalog provides its ID, unique key, parent, version and listing.
 type Document struct {
 	ID      string       `json:"id"`
 	Ordinal uint32       `json:"ordinal"`
 	Project uint32       `json:"project"`
 	Kind    DocumentKind `json:"kind"`
-	// Key is the name by which the caller knows it, such as a source id; empty is none.
+	// Key is an optional caller-defined name, such as a source ID, unique within the kind.
 	Key string `json:"key,omitempty"`
-	// Parent is the document that it belongs to, Campaign the campaign; 0 is none. It is
-	// deleted with either.
+	// Parent and Campaign are the owning document and campaign, or 0. Deletion cascades from
+	// either.
 	Parent   uint32          `json:"parent,omitempty"`
 	Campaign uint32          `json:"campaign,omitempty"`
 	Body     json.RawMessage `json:"body"`
@@ -27,7 +26,7 @@ type Document struct {
 	Version  uint64          `json:"version"`
 }
 
-// DocumentKind says what a document is. The numbers are part of the log format.
+// DocumentKind is the type of a document. The values are part of the log format.
 type DocumentKind uint8
 
 // To add a kind, append a number here and its row below.
@@ -43,51 +42,50 @@ const (
 	DocumentReward      DocumentKind = 9
 	DocumentEarningRule DocumentKind = 10
 	DocumentAssignment  DocumentKind = 11 // of a reward to a campaign
-	DocumentMembers     DocumentKind = 12 // a part of the list of a segment or a collection
+	DocumentMembers     DocumentKind = 12 // a page of a segment's or collection's members
 	DocumentTerms       DocumentKind = 13 // a validation rule and a schedule of a single code
-	DocumentReferral    DocumentKind = 15 // how far the redemptions of a campaign were rewarded
-	DocumentExport      DocumentKind = 14 // what was asked for, and how far it is
-	DocumentBackup      DocumentKind = 17 // when the newest backup was made
-	DocumentEarnings    DocumentKind = 16 // how far the orders of a project were looked at for points, and erased customers for gift cards
-	DocumentReferee     DocumentKind = 18 // a customer who was said to be brought by a referral code
+	DocumentReferral    DocumentKind = 15 // referral reward progress of a campaign
+	DocumentExport      DocumentKind = 14 // an export's parameters and progress
+	DocumentBackup      DocumentKind = 17 // time of the last backup
+	DocumentEarnings    DocumentKind = 16 // scan progress: orders for points, erasures for gift cards
+	DocumentReferee     DocumentKind = 18 // a customer reported as referred
 	DocumentFormer      DocumentKind = 19 // the name of a product collection that was deleted
 	DocumentNode        DocumentKind = 20 // a node of the cluster
 
-	DocumentStaff        DocumentKind = 21 // somebody who works with the offers
-	DocumentStaffSession DocumentKind = 22 // of hers
+	DocumentStaff        DocumentKind = 21 // a team member
+	DocumentStaffSession DocumentKind = 22 // a team member's session
 
-	DocumentMail     DocumentKind = 23 // that is to be sent
-	DocumentMailText DocumentKind = 24 // what the mails of a project say, in a language
+	DocumentMail     DocumentKind = 23 // a queued email
+	DocumentMailText DocumentKind = 24 // email templates for one language
 
-	DocumentPortalEnds DocumentKind = 25 // sessions of customers that were ended, and links that were used
+	DocumentPortalEnds DocumentKind = 25 // revoked portal sessions and used links
 
 	DocumentSavedFilter  DocumentKind = 26 // of a list in the console
-	DocumentKeyUse       DocumentKind = 27 // when a key was used last
-	DocumentWebhook      DocumentKind = 28 // where events are sent
-	DocumentWebhookState DocumentKind = 29 // of it: up to where, and what came of the last ones
-	DocumentFormerStaff  DocumentKind = 30 // who somebody was who has left the team, by her ordinal
-	DocumentSink         DocumentKind = 31 // a queue that events go to
-	DocumentSinkState    DocumentKind = 32 // up to where
-	DocumentSource       DocumentKind = 33 // a queue that commands come from
-	DocumentSourceState  DocumentKind = 34 // up to where
-	DocumentDeadLetter   DocumentKind = 35 // a message of it that is no command
-	DocumentDueState     DocumentKind = 36 // how far the server has come with what is due in a project
-	DocumentTimer        DocumentKind = 37 // when an order has something due
-	DocumentCardSales    DocumentKind = 38 // what a key or a member has sold in gift cards today
-	DocumentAutomations  DocumentKind = 39 // what happens by itself in a project
+	DocumentKeyUse       DocumentKind = 27 // last use of an API key
+	DocumentWebhook      DocumentKind = 28 // a webhook endpoint
+	DocumentWebhookState DocumentKind = 29 // its position and recent deliveries
+	DocumentFormerStaff  DocumentKind = 30 // a former team member, by ordinal
+	DocumentSink         DocumentKind = 31 // an outbound event queue
+	DocumentSinkState    DocumentKind = 32 // its position
+	DocumentSource       DocumentKind = 33 // an inbound command queue
+	DocumentSourceState  DocumentKind = 34 // its position
+	DocumentDeadLetter   DocumentKind = 35 // an invalid inbound message
+	DocumentDueState     DocumentKind = 36 // progress of a project's scheduled tasks
+	DocumentTimer        DocumentKind = 37 // a scheduled task of an order
+	DocumentCardSales    DocumentKind = 38 // today's gift card sales of a key or member
+	DocumentAutomations  DocumentKind = 39 // a project's automations
 	DocumentLoyaltyTier  DocumentKind = 40 // of a loyalty program
-	DocumentImportAnswer DocumentKind = 41 // what somebody has said of a column of a list
-	DocumentBeyondLimit  DocumentKind = 42 // what a shop has given for a code that could not be redeemed
-	DocumentRequest      DocumentKind = 43 // what one person has asked for, and another one decides
-	DocumentKept         DocumentKind = 44 // the files for which a campaign keeps codes
+	DocumentImportAnswer DocumentKind = 41 // a saved choice for an import column
+	DocumentBeyondLimit  DocumentKind = 42 // a discount granted for a code that could not be redeemed
+	DocumentRequest      DocumentKind = 43 // an approval request
+	DocumentKept         DocumentKind = 44 // files for which a campaign reserves codes
 
-	DocumentBranch DocumentKind = 50 // a store of the shop
-	DocumentTill   DocumentKind = 51 // of a branch, with its keys and cashiers
+	DocumentBranch DocumentKind = 50 // a store
+	DocumentTill   DocumentKind = 51 // a register, with its keys and cashiers
 )
 
-// documentKinds has the prefix of the ids, and the name in the catalog's journal. quiet is the active
-// version of the log since which a kind leaves no record there: there is so much of it, and nobody's
-// doing, that it would push out all others. 0 is never.
+// documentKinds holds each kind's ID prefix and journal name. quiet, if nonzero, is the log version
+// from which the kind is not journaled, because its automatic writes would displace other records.
 var documentKinds = [...]struct {
 	prefix, name string
 	quiet        uint32
@@ -150,25 +148,24 @@ func (k DocumentKind) String() string {
 	return documentKinds[k].name
 }
 
-// PutDocument creates a document, or replaces one that exists. The key must be free
-// among the documents of the kind: else it is DuplicateFound.
+// PutDocument creates or replaces a document. It returns DuplicateFound if Key is taken within the
+// kind.
 type PutDocument struct {
 	Project uint32       `json:"project"`
 	Kind    DocumentKind `json:"kind"`
-	// Document is what is replaced, 0 for a new one. Basis is the version that the new
-	// state was made from; another one is Reevaluate. A document keeps its parents.
+	// Document is the ordinal to replace, or 0 to create. Basis is its expected version; a mismatch
+	// returns Reevaluate. Parents cannot change.
 	Document uint32          `json:"document,omitempty"`
 	Basis    uint64          `json:"basis,omitempty"`
 	Key      string          `json:"key,omitempty"`
 	Parent   uint32          `json:"parent,omitempty"`
 	Campaign uint32          `json:"campaign,omitempty"`
 	Body     json.RawMessage `json:"body"`
-	// Fence says whose redemptions must not overtake the change: those of Campaign, or of
-	// the whole project.
+	// Fence selects the redemptions that must observe the change.
 	Fence FenceScope `json:"fence,omitempty"`
 }
 
-// DeleteDocument removes a document and all that belong to it.
+// DeleteDocument deletes a document and its descendants.
 type DeleteDocument struct {
 	Project  uint32       `json:"project"`
 	Kind     DocumentKind `json:"kind"`
@@ -220,7 +217,6 @@ func (b *PutDocument) apply(x *txn) Reply {
 	return x.doneIfRoom(d.ID, d.Ordinal)
 }
 
-// fill returns the document as the command wants it, and what it replaces.
 func (x *txn) fill(b *PutDocument) (d, old *Document, refusal coupon.Outcome) {
 	holder, taken := x.next.documentKeys.at(documentKey(b.Project, b.Kind, b.Key))
 	if taken && b.Key != "" && holder.Ordinal != b.Document {
@@ -232,7 +228,6 @@ func (x *txn) fill(b *PutDocument) (d, old *Document, refusal coupon.Outcome) {
 	return d, old, refusal
 }
 
-// newDocument returns the document that the command fills in, and what it replaces.
 func (x *txn) newDocument(b *PutDocument) (d, old *Document, refusal coupon.Outcome) {
 	if b.Document != 0 {
 		old = x.document(b.Project, b.Kind, b.Document)

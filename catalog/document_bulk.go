@@ -7,28 +7,26 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// PutDocuments puts several documents in one step, all or none: a file of products, or a
-// segment with the list of its customers. Its outcomes are those of PutDocument.
+// PutDocuments writes several documents atomically. Its outcomes are those of PutDocument.
 type PutDocuments struct {
 	Project   uint32          `json:"project"`
 	Documents []DocumentEntry `json:"documents"`
 	Fence     FenceScope      `json:"fence,omitempty"`
 }
 
-// DocumentEntry is one of them; the fields are those of PutDocument.
+// DocumentEntry is one document of a PutDocuments; see PutDocument for the fields.
 type DocumentEntry struct {
 	Kind     DocumentKind `json:"kind"`
 	Document uint32       `json:"document,omitempty"`
 	Basis    uint64       `json:"basis,omitempty"`
 	Key      string       `json:"key,omitempty"`
 	Parent   uint32       `json:"parent,omitempty"`
-	// Within is in place of Parent: the document of that entry of this command, from 1.
+	// Within sets the parent to an earlier entry of the command, counted from 1.
 	Within int             `json:"within,omitempty"`
 	Body   json.RawMessage `json:"body"`
 }
 
-// DocumentEntriesMax bounds one command: it holds up everybody else in the catalog for some
-// ten milliseconds.
+// DocumentEntriesMax limits one command to blocking the catalog for tens of milliseconds.
 const DocumentEntriesMax = 500
 
 func (*PutDocuments) kind() Kind { return KindPutDocuments }
@@ -81,17 +79,16 @@ func (b *PutDocuments) apply(x *txn) Reply {
 	}
 	first := put[0]
 	x.raiseForDocument(b.Fence, first)
-	if first.Kind != DocumentDueState { // with mails, which leave no record one by one either
+	if first.Kind != DocumentDueState { // written with emails, which are not journaled either
 		x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
 	}
 	return x.doneIfRoom(first.ID, first.Ordinal)
 }
 
-// documentNumbers is where the numbers of the ids begin that one command gives to many
-// documents. Below it are the indexes of the log, of which each gives one id.
+// documentNumbers is the first ID number for bulk creation. Lower numbers are log indexes.
 const documentNumbers = 1 << (generationShift - 1)
 
-// mintDocument makes the id of a document that is not alone in its command.
+// mintDocument derives the ID from the ordinal, for commands that create several documents.
 func (x *txn) mintDocument(d *Document) string {
 	return x.next.cluster.derived.FormatCatalogID(documentKinds[d.Kind].prefix,
 		idNumber(x.next.cluster.Generation, documentNumbers|uint64(d.Ordinal)))

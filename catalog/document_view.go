@@ -1,16 +1,15 @@
 package catalog
 
-// campaignBit keeps the campaigns apart from the documents among the parents.
+// campaignBit distinguishes campaign parents from document parents.
 const campaignBit = 1 << 31
 
-// documentGroup is the project and the kind as one number: lists and counts are by it.
+// documentGroup packs project and kind into the key of lists and counts.
 func documentGroup(project uint32, kind DocumentKind) uint32 { return project<<8 | uint32(kind) }
 
 func documentKey(project uint32, kind DocumentKind, key string) []byte {
 	return keyName(documentGroup(project, kind), key)
 }
 
-// parents are the groups in which a document is listed beside its kind's.
 func (d *Document) parents() (groups []uint32) {
 	if d.Parent != 0 {
 		groups = append(groups, d.Parent)
@@ -21,7 +20,6 @@ func (d *Document) parents() (groups []uint32) {
 	return groups
 }
 
-// putDocument publishes a new state of a document, as the other put functions do.
 func (r *root) putDocument(old, d *Document) {
 	if old != nil {
 		r.forgetDocument(old)
@@ -40,7 +38,6 @@ func (r *root) putDocument(old, d *Document) {
 	}
 }
 
-// forgetDocument takes a document out of every index.
 func (r *root) forgetDocument(d *Document) {
 	r.bytes -= encodedSize(d)
 	group := documentGroup(d.Project, d.Kind)
@@ -56,8 +53,8 @@ func (r *root) forgetDocument(d *Document) {
 	}
 }
 
-// dropDocument removes a document with all that belong to it. Parents are older than their
-// children, so that it ends.
+// dropDocument deletes a document recursively. Parents predate their children, so there are no
+// cycles.
 func (r *root) dropDocument(d *Document) {
 	r.forgetDocument(d)
 	for _, child := range childrenOf(r.documentChildren, d.Ordinal) {
@@ -111,12 +108,12 @@ func (v View) CountDocuments(project uint32, kind DocumentKind) int {
 	return *n
 }
 
-// DocumentsOfParent returns what belongs to a document, in the order of creation.
+// DocumentsOfParent returns a document's children in creation order.
 func (v View) DocumentsOfParent(parent uint32) []*Document {
 	return childrenOf(v.r.documentChildren, parent)
 }
 
-// DocumentsOfCampaign returns what belongs to a campaign, in the order of creation.
+// DocumentsOfCampaign returns a campaign's documents in creation order.
 func (v View) DocumentsOfCampaign(campaign uint32) []*Document {
 	return childrenOf(v.r.documentChildren, campaign|campaignBit)
 }

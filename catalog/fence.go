@@ -1,7 +1,6 @@
 package catalog
 
-// FenceDone says that every shard has raised its fence of a project or campaign
-// to Index. A raise that was asked for later stays pending.
+// FenceDone records that every shard has raised a fence to Index. A later raise remains pending.
 type FenceDone struct {
 	Fence
 }
@@ -26,9 +25,8 @@ func (b *FenceDone) apply(x *txn) Reply {
 	return x.done("", b.Ordinal)
 }
 
-// raise notes that the shards owe a raise to this command's index. One pending
-// raise a target is enough: raising to the newer index does what the older asked,
-// and so the number of pending raises is bounded by what can be fenced.
+// raise adds a pending fence at this command's index. It supersedes any older one for the target,
+// which bounds their number.
 func (x *txn) raise(scope FenceScope, ordinal uint32) {
 	f := Fence{Scope: scope, Ordinal: ordinal, Index: x.next.index}
 	x.next.fences = x.next.fences.put(f.target(), &f)

@@ -2,14 +2,12 @@ package catalog
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// The id of what a command creates is made from its place in the log. After a
-// restore from a backup the log goes on from an older place, so ids would come that
-// were given out before, for other things: whoever kept one would delete somebody
-// else's campaign. The generation in force goes into every id; a restored cluster
-// gets another one before it may change anything (C7).
+// IDs derive from log positions, which repeat after a restore from backup. A client holding a lost
+// ID could then modify an unrelated object. Every ID therefore includes a generation, which a
+// restored cluster changes before any other write (C7).
 
-// SetGeneration puts a generation in force. It is drawn by chance, for several
-// directories may be restored from one backup and must not agree.
+// SetGeneration sets the ID generation. It is chosen randomly, so that several restores of one
+// backup differ.
 type SetGeneration struct {
 	Generation uint16 `json:"generation"`
 }
@@ -42,11 +40,10 @@ const (
 	indexMax        = 1<<generationShift - 1
 )
 
-// Number is what stands in the public id of a record's event.
+// Number returns the number encoded in the public ID of the record's event.
 func (r *Record) Number() uint64 { return idNumber(r.Generation, r.Seq) }
 
-// idNumber is what stands in an id for an entry: the generation above the index,
-// which Apply and Restore hold below indexMax.
+// idNumber combines a generation and an index of at most indexMax.
 func idNumber(generation uint16, index uint64) uint64 {
 	return uint64(generation)<<generationShift | index
 }

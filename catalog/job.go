@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// JobStatus is how far an async action is; the words are the API's.
+// JobStatus is the API status of a job.
 type JobStatus string
 
 // The four states. A job moves forward only.
@@ -21,12 +21,11 @@ const (
 	JobFailed     JobStatus = "FAILED"
 )
 
-// Finished reports that nothing will change any more.
+// Finished reports whether the status is final.
 func (s JobStatus) Finished() bool { return s == JobDone || s == JobFailed }
 
-// Job is an async action. The catalog is the truth about its existence and its
-// final result; which chunks were applied is known to the shards, where each is
-// applied once.
+// Job is an async action. The catalog is authoritative for its existence and result; the shards
+// track and deduplicate its chunks.
 type Job struct {
 	ID       string `json:"id"`
 	Ordinal  uint32 `json:"ordinal"`
@@ -43,32 +42,32 @@ type Job struct {
 	UpdatedAt  int64  `json:"updated_at"`
 	FinishedAt int64  `json:"finished_at,omitempty"`
 	Version    uint64 `json:"version"`
-	// Made are the campaigns that were created with the job, by ordinal.
+	// Made lists the ordinals of campaigns created with the job.
 	Made []uint32 `json:"made,omitempty"`
-	// Cancelled is when somebody asked that the job begins nothing more; 0 for nobody.
+	// Cancelled is the time cancellation was requested, or 0.
 	Cancelled int64 `json:"cancelled,omitempty"`
 }
 
-// NewJob is what a job is asked to do.
+// NewJob describes the work of a job.
 type NewJob struct {
-	Kind   string          `json:"kind"` // GENERATE, IMPORT, …: the engine's words
+	Kind   string          `json:"kind"` // defined by the engine: GENERATE, IMPORT, …
 	Params json.RawMessage `json:"params,omitempty"`
 	// Spool names the file with the input and Digest is its SHA-256; it was
 	// synced to disk before the command was proposed. Empty when there is none.
 	Spool  string    `json:"spool,omitempty"`
 	Digest Digest256 `json:"digest"`
-	Total  int64     `json:"total"` // rows or codes asked for; 0 when not known yet
+	Total  int64     `json:"total"` // rows or codes requested; 0 if unknown
 }
 
-// Failure is one thing that a job did not do.
+// Failure is a failed row or code of a job.
 type Failure struct {
 	Row    int64  `json:"row,omitempty"`
 	Code   string `json:"code,omitempty"`
 	Reason string `json:"reason"` // an error key
 }
 
-// NewFailure makes a Failure that Encode accepts, whatever stood in the input:
-// bytes that are no UTF-8 are replaced, and what is too long is cut.
+// NewFailure returns a Failure that Encode accepts, replacing invalid UTF-8 and truncating long
+// values.
 func NewFailure(row int64, code, reason string) Failure {
 	return Failure{Row: row, Code: cut(code, FailureCodeBytesMax), Reason: cut(reason, WordBytesMax)}
 }
@@ -88,22 +87,21 @@ func cut(s string, most int) string {
 type PutJob struct {
 	Project  uint32 `json:"project"`
 	Campaign uint32 `json:"campaign,omitempty"`
-	// Undoes is a job whose work this one takes back. Its key, which is Frees, is given up.
+	// Undoes is the job that this one reverts. Its idempotency key, FreesHi and FreesLo, is
+	// released.
 	Undoes  uint32 `json:"undoes,omitempty"`
 	FreesHi uint64 `json:"frees_hi,omitempty"`
 	FreesLo uint64 `json:"frees_lo,omitempty"`
-	// Campaigns are those that the codes of the job go to and that are not there yet. They are created
-	// in the same entry, so no crash leaves one whose codes nobody makes, and no retry makes another.
+	// Campaigns are created atomically with the job, so that a crash cannot leave them empty and a
+	// retry cannot duplicate them.
 	Campaigns []CreateCampaign `json:"campaigns,omitempty"`
 	NewJob
 }
 
-// JobCampaignsMax bounds them, as DocumentEntriesMax does documents. With all that is said of them
-// they also have to fit a command.
+// JobCampaignsMax bounds PutJob.Campaigns, which must also fit CommandBytesMax.
 const JobCampaignsMax = 250
 
-// JobProgress says that a job is under way. Counts never go down, so a late
-// report changes nothing; Total 0 leaves the total alone.
+// JobProgress updates a running job. Counts and Total only increase, so late reports are harmless.
 type JobProgress struct {
 	Project uint32 `json:"project"`
 	Job     uint32 `json:"job"`
@@ -112,8 +110,7 @@ type JobProgress struct {
 	Failed  int64  `json:"failed"`
 }
 
-// JobFinish writes the final result. Finishing a finished job changes nothing
-// and is OK: the leader that takes over may say it again.
+// JobFinish stores the final result. It is idempotent, since a new leader may repeat it.
 type JobFinish struct {
 	Project  uint32    `json:"project"`
 	Job      uint32    `json:"job"`
@@ -125,8 +122,8 @@ type JobFinish struct {
 	Error    string    `json:"error,omitempty"`
 }
 
-// CancelJob asks that a job begins nothing more. Whoever runs it then ends it: only that node knows
-// what is on its way. A job that is over stays as it is.
+// CancelJob requests that a job start no more work. The node running it finishes it once in-flight
+// work completes. Finished jobs are unaffected.
 type CancelJob struct {
 	Project uint32 `json:"project"`
 	Job     uint32 `json:"job"`
@@ -254,7 +251,7 @@ func (b *JobFinish) apply(x *txn) Reply {
 	before := x.next
 	x.next.putJob(old, &j)
 	if x.full() {
-		// A job must be able to end: without room it loses its sample, not its counts.
+		// Finishing must succeed, so drop the failure sample but keep the counts.
 		x.next = before
 		j.Failures = nil
 		x.next.putJob(old, &j)
@@ -284,8 +281,8 @@ func (j *Job) count(total, created, failed int64) {
 	j.Failed = max(j.Failed, failed)
 }
 
-// addJob enqueues a job, forgetting the oldest finished one when the memory of
-// jobs is full. It reports false when there is no place; nil is no job.
+// addJob enqueues n, if non-nil, evicting the oldest finished job when necessary. It returns false
+// at capacity.
 func (x *txn) addJob(project, campaign uint32, n *NewJob) bool {
 	return x.addJobWith(project, campaign, n, nil)
 }

@@ -1,7 +1,6 @@
 package catalog
 
-// summary is what a journal record says beyond its kind and object. Every field
-// is optional, and none may hold a secret or the hash of one.
+// summary is the optional detail of a journal record. It must never hold a secret or its hash.
 type summary struct {
 	Name    string   `json:"name,omitempty"`
 	Role    string   `json:"role,omitempty"`
@@ -9,10 +8,10 @@ type summary struct {
 	Status  string   `json:"status,omitempty"`
 	Created int64    `json:"created,omitempty"`
 	Failed  int64    `json:"failed,omitempty"`
-	Of      string   `json:"of,omitempty"` // the change in a shard that this notes
+	Of      string   `json:"of,omitempty"` // see Note.Of
 }
 
-// record appends to the journal; above JournalMax the oldest record makes room.
+// record appends to the journal, evicting the oldest record above JournalMax.
 func (x *txn) record(kind string, project uint32, object string, s summary) {
 	x.next.lastSeq++
 	r := &Record{

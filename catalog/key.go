@@ -7,9 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Key is a credential: an app id and up to two tokens, so that a fleet can be
-// moved from one to the other without a pause. Tokens are 256 random bits, so
-// their plain SHA-256 is enough, and cheap enough for every request.
+// Key is an API key: an app ID and up to two tokens, for rotation without downtime. Tokens are 256
+// random bits, so plain SHA-256 is both safe and fast.
 type Key struct {
 	ID      string   `json:"id"`
 	Ordinal uint32   `json:"ordinal"`
@@ -17,30 +16,31 @@ type Key struct {
 	AppID   string   `json:"app_id"` // unique in the cluster, also after a revocation
 	Name    string   `json:"name,omitempty"`
 	Class   KeyClass `json:"class"`
-	// Role and Scopes are words whose meaning belongs to the surface.
+	// Role and Scopes are interpreted by the API layer.
 	Role   string   `json:"role"`
 	Scopes []string `json:"scopes,omitempty"`
-	// Networks are those that the key opens from, as 192.0.2.0/24; empty is everywhere.
+	// Networks is a CIDR allowlist. Empty allows all addresses.
 	Networks []string `json:"networks,omitempty"`
-	// Token is the SHA-256 of the token in force, Previous of the one before it,
-	// which is accepted before PreviousUntil.
+	// Token and Previous are the SHA-256 of the current and prior tokens. Previous is accepted
+	// before PreviousUntil.
 	Token         Digest256 `json:"token"`
 	Previous      Digest256 `json:"previous"`
 	PreviousUntil int64     `json:"previous_until,omitempty"`
-	// Ended is the token that the last rotation has ended, where it was told to note it.
+	// Ended is the token revoked by the last rotation with NoteEnded.
 	Ended Digest256 `json:"ended,omitzero"`
-	// Expires is when the whole key stops; 0 is never.
+	// Expires is the key's expiration time, or 0 for never.
 	Expires int64  `json:"expires,omitempty"`
-	Revoked int64  `json:"revoked,omitempty"` // when; 0 is not
+	Revoked int64  `json:"revoked,omitempty"` // revocation time, or 0
 	Created int64  `json:"created"`
 	Updated int64  `json:"updated"`
 	Version uint64 `json:"version"`
-	// Maker is the document of the member who has made the key, herself or by another key; 0 is not known.
+	// Maker is the document of the team member who created the key, directly or through another
+	// key, or 0 if unknown.
 	Maker uint32 `json:"maker,omitempty" since:"3"`
 }
 
-// Accepts reports whether a token with this SHA-256 opens the key at time now
-// (unix milliseconds). It compares in constant time and does not allocate.
+// Accepts reports whether the token hash is valid at now, in Unix milliseconds. It compares in
+// constant time and does not allocate.
 func (k *Key) Accepts(token *Digest256, now int64) bool {
 	current := subtle.ConstantTimeCompare(token[:], k.Token[:])
 	previous := subtle.ConstantTimeCompare(token[:], k.Previous[:])
@@ -50,34 +50,33 @@ func (k *Key) Accepts(token *Digest256, now int64) bool {
 	return current == 1 || (previous == 1 && now < k.PreviousUntil)
 }
 
-// Open reports whether the key opens anything at time now.
+// Open reports whether the key is neither revoked nor expired at now.
 func (k *Key) Open(now int64) bool { return k.Revoked == 0 && (k.Expires == 0 || now < k.Expires) }
 
-// TokenMark tells one token's SHA-256 from another's, and is never 0.
+// TokenMark is a short, nonzero fingerprint of a token hash.
 type TokenMark uint64
 
-// Mark is the mark of a token.
+// Mark returns the fingerprint of a token hash.
 func (d *Digest256) Mark() TokenMark { return TokenMark(binary.LittleEndian.Uint64(d[:]) | 1) }
 
-// Holds reports whether the token with a mark still opens the key at time now.
+// Holds reports whether the token with fingerprint m is still valid at now.
 func (k *Key) Holds(m TokenMark, now int64) bool {
 	return k.Open(now) && (m == k.Token.Mark() || now < k.PreviousUntil && m == k.Previous.Mark())
 }
 
-// lasts reports whether the key is a way in for good, for whoever has the role.
+// lasts reports whether k is an unrestricted, non-expiring server key with the role.
 func (k *Key) lasts(role string) bool {
 	return k.Role == role && k.Class == ServerKey && k.Revoked == 0 && k.Expires == 0 && len(k.Scopes) == 0 && len(k.Networks) == 0
 }
 
-// CreateKey makes a key in a project. An empty AppID means that the key's own id
-// serves as one.
+// CreateKey creates an API key. AppID defaults to the key's ID.
 type CreateKey struct {
 	Project uint32   `json:"project"`
 	AppID   string   `json:"app_id,omitempty"`
 	Name    string   `json:"name,omitempty"`
 	Class   KeyClass `json:"class"`
 	Role    string   `json:"role"`
-	// Scopes are held to since they have the tag: who knew none would let a key do everything.
+	// Scopes is version-gated, because older nodes would ignore it and grant full access.
 	Scopes   []string  `json:"scopes,omitempty" since:"2"`
 	Networks []string  `json:"networks,omitempty" since:"2"`
 	Token    Digest256 `json:"token"`
@@ -85,27 +84,26 @@ type CreateKey struct {
 	Maker    uint32    `json:"maker,omitempty" since:"3"`
 }
 
-// RotateKey puts a new token in force. The one it replaces is accepted before
-// PreviousUntil: 0 ends it at once, math.MaxInt64 keeps it until the next
-// rotation. The one before that, if any, ends now: there are never three.
+// RotateKey installs a new token. The current one is accepted before PreviousUntil: 0 revokes it
+// immediately, and math.MaxInt64 keeps it until the next rotation. Any older token is revoked.
 type RotateKey struct {
 	Project       uint32    `json:"project"`
 	Key           uint32    `json:"key"`
 	Token         Digest256 `json:"token"`
 	PreviousUntil int64     `json:"previous_until,omitempty"`
-	// NoteEnded keeps in the key which token this ends.
+	// NoteEnded stores that older token in Key.Ended.
 	NoteEnded bool `json:"note_ended,omitempty"`
-	// Unmade: somebody else than its maker gets the token, so the key is nobody's from now on.
+	// Unmade clears Key.Maker, because another user receives the token.
 	Unmade bool `json:"unmade,omitempty" since:"3"`
 }
 
-// RevokeKey ends a key for ever, or with PreviousOnly just its older token.
+// RevokeKey permanently revokes a key or, with PreviousOnly, its previous token.
 type RevokeKey struct {
 	Project      uint32 `json:"project"`
 	Key          uint32 `json:"key"`
 	PreviousOnly bool   `json:"previous_only,omitempty"`
-	// LeaveOne is a role. A key that has it is LastKey, and stays, unless the project
-	// has another one with it that neither was revoked nor will expire.
+	// LeaveOne is a protected role. Revoking a key with it returns LastKey unless the project has
+	// another permanent key with that role.
 	LeaveOne string `json:"leave_one,omitempty"`
 }
 
@@ -209,8 +207,7 @@ func (b *RevokeKey) apply(x *txn) Reply {
 		return x.changeKey(old, &k, "key.token_revoked")
 	}
 	if old.Revoked != 0 {
-		// Nothing changes, but whoever asks again must still not be told "done"
-		// before the shards know: the fence is raised again.
+		// Raise the fence again: a retry must not succeed before the shards enforce the revocation.
 		x.raise(ProjectFence, b.Project)
 		return x.done(old.ID, old.Ordinal)
 	}
@@ -221,8 +218,6 @@ func (b *RevokeKey) apply(x *txn) Reply {
 	return x.changeKey(old, &k, "key.revoked")
 }
 
-// anotherLasts reports whether the project has a key beside k that is a way in for good
-// with the same role.
 func (x *txn) anotherLasts(k *Key) (found bool) {
 	x.next.projectKeys.under(keyPair(k.Project, 0)[:4], func(other *Key) {
 		found = found || other.Ordinal != k.Ordinal && other.lasts(k.Role)
@@ -230,8 +225,7 @@ func (x *txn) anotherLasts(k *Key) (found bool) {
 	return found
 }
 
-// changeKey publishes the new state of a key and raises its project's fence:
-// evaluations under the old one are stale from here on.
+// changeKey stores k and raises the project's fence, making earlier evaluations stale.
 func (x *txn) changeKey(old, k *Key, event string) Reply {
 	k.Updated, k.Version = x.next.now, x.next.index
 	x.next.putKey(old, k)

@@ -2,16 +2,14 @@ package catalog
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Bearer tokens are not stored: they are signed. What signs them must be changed after
-// a leak, and the cluster's secret cannot, since it places every code. So they have a
-// key of their own. A cluster from before there was one signed with the secret.
+// Bearer tokens are signed, not stored. They have their own rotatable key, because the cluster
+// secret determines code placement and cannot change. Older clusters signed with the secret.
 
-// SetSigningKey puts a key in force that signs bearer tokens. Those which another key
-// has signed end with it.
+// SetSigningKey installs a signing key, invalidating tokens signed by the previous one.
 type SetSigningKey struct {
 	Key Secret `json:"key"`
-	// SecretUntil is until when tokens that the cluster's secret has signed are
-	// accepted; 0 ends them at once.
+	// SecretUntil is the time until which tokens signed with the cluster secret are accepted; 0
+	// revokes them.
 	SecretUntil int64 `json:"secret_until,omitempty"`
 }
 

@@ -2,34 +2,28 @@ package catalog
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Every bound of the catalog, each with its reason (P10). The counts are checked
-// inside Apply, where all replicas agree; the byte lengths are checked by Encode
-// before a command exists and again when it is decoded, so that what is refused
-// is refused before the log. Lowering one makes committed commands unreadable:
-// they may only grow, together with a new command version.
+// Catalog limits (P10). Counts are checked in Apply, where replicas agree. Lengths are checked by
+// Encode and Decode. Lowering a limit would make committed commands unreadable, so limits may only
+// grow, with a new command version.
 const (
-	// ProjectsMax: a project is a tenant or an environment; one cluster serves an
-	// organisation, not a hosting business.
+	// ProjectsMax bounds the tenants and environments of one organization.
 	ProjectsMax = 1_000
-	// KeysMax counts revoked keys as well, for the journal names actors by ordinal
-	// for ever.
+	// KeysMax includes revoked keys, since the journal references them by ordinal.
 	KeysMax = 10_000
-	// CampaignsMax counts deleted campaigns as well: redemptions keep pointing at
-	// them. At 1 KiB each the full catalog is 100 MB and a snapshot takes a second.
+	// CampaignsMax includes deleted campaigns, since redemptions reference them. At 1 KiB each,
+	// they total 100 MB and take a second to snapshot.
 	CampaignsMax = 100_000
 	// RulesMax counts deleted validation rules as well. One for each campaign is enough.
 	RulesMax = CampaignsMax
-	// RuleVersionsMax is how many earlier versions a validation rule keeps: a change each week while goods may come back.
+	// RuleVersionsMax bounds a rule's earlier versions: enough for weekly changes during a return
+	// period.
 	RuleVersionsMax = 8
-	// DocumentsMax is how many products, segments, promotion tiers and the like there are:
-	// with its indexes one takes 1 to 2 KiB of every node.
+	// DocumentsMax bounds the documents, which take 1 to 2 KiB each on every node.
 	DocumentsMax = 100_000
-	// CampaignRulesMax is how many validation rules a campaign follows at most: each is
-	// evaluated with every redemption, and one may join many conditions.
+	// CampaignRulesMax bounds a campaign's validation rules, all of which run on every redemption.
 	CampaignRulesMax = 5
-	// JobsMax is how many jobs are remembered; above it the oldest finished one is
-	// forgotten. JobsActiveMax is how many may be unfinished at once: each holds a
-	// spool file, and they all share one low-priority lane.
+	// JobsMax bounds retained jobs; the oldest finished one is evicted. JobsActiveMax bounds
+	// unfinished jobs, which each hold a spool file and share one low-priority lane.
 	JobsMax       = 10_000
 	JobsActiveMax = 256
 	// StateBytesMax bounds all objects together, in encoded bytes: every
@@ -38,36 +32,33 @@ const (
 	// JournalMax is how many records stay readable; the oldest is dropped after
 	// that and a reader sees the gap (C8). At about 300 bytes each: 6 MB.
 	JournalMax = 20_000
-	// ReceiptsMax is what the keys of callers may occupy: a change of the catalog
-	// a second, for a day, with room for one more. Full is CapacityExceeded.
+	// ReceiptsMax bounds client idempotency keys: over one change per second for a day. Beyond it,
+	// commands return CapacityExceeded.
 	ReceiptsMax = 100_000
-	// MintedReceiptsMax is what keys nobody gave may occupy. They promise nothing
-	// beyond the engine's own retry, so the oldest makes room.
+	// MintedReceiptsMax bounds generated keys. They serve only internal retries, so the oldest is
+	// evicted.
 	MintedReceiptsMax = 10_000
-	// LimitsMax is how many limits a campaign has at most: the six that people ask for
-	// (a code, a customer, all; uses and a budget) by the day and for all time. Each is
-	// a counter that a redemption takes from.
+	// LimitsMax bounds a campaign's limits, each a counter charged per redemption. It covers uses
+	// and budget per code, customer and campaign, daily and in total.
 	LimitsMax = 16
-	// CategoriesMax is how many categories each list of a project's stacking rules names:
-	// more than a merchant tells apart at a checkout.
+	// CategoriesMax bounds each category list of the stacking rules.
 	CategoriesMax = 64
-	// NotGoodsMax is how many names each list of lines that are no goods has.
+	// NotGoodsMax bounds Project.Shipping and Project.Fees.
 	NotGoodsMax = 100
-	// OriginsMax is how many web sites may use a project's public keys: shops of a group in
-	// all its countries.
+	// OriginsMax bounds the origins allowed to use a project's public keys.
 	OriginsMax = 100
-	// PageMax is the longest list a reader gets at once.
+	// PageMax is the maximum page size.
 	PageMax = 1_000
 )
 
 const (
-	// ReceiptMillis is what P3 promises and the most that one stamp may jump above
-	// it, so that a clock running ahead once costs nobody a part of the 24 hours.
+	// ReceiptMillis is the retention required by P3 plus the largest clock jump, so that one jump
+	// cannot shorten the 24 hours.
 	ReceiptMillis = coupon.KeyMemoryMillis + coupon.StampJumpMillisMax
-	// MintedReceiptMillis is for keys that the engine made for its own retries.
+	// MintedReceiptMillis is the retention of generated keys.
 	MintedReceiptMillis = coupon.MintedKeyMillis
-	// receiptsSweptPerCommand: two out for at most one in, so that the memory
-	// shrinks under load and no command pays for a day's worth.
+	// receiptsSweptPerCommand exceeds the one receipt that a command adds, so the table drains at a
+	// bounded cost.
 	receiptsSweptPerCommand = 2
 )
 
@@ -77,9 +68,9 @@ const (
 	CommandBytesMax = 256 << 10
 	// RefBytesMax bounds names, app ids and spool names.
 	RefBytesMax = coupon.NameBytesMax
-	// WordBytesMax bounds closed-set words: roles, types, currencies, reasons.
+	// WordBytesMax bounds enum values such as roles, types, currencies and reasons.
 	WordBytesMax = 64
-	// DescriptionBytesMax: a paragraph, not a page.
+	// DescriptionBytesMax bounds descriptions to about a paragraph.
 	DescriptionBytesMax = 4 << 10
 	// RawBytesMax bounds each piece of opaque JSON or bytes: a code configuration,
 	// an encoded discount, a job's parameters. Metadata has coupon.MetadataBytesMax.
@@ -92,8 +83,8 @@ const (
 	// FailuresMax is how many failures of a job are kept as a sample; the counts
 	// are exact, the full list is a file.
 	FailuresMax = 100
-	// FailureCodeBytesMax shows any code that people type. A full sample of bytes
-	// that JSON writes as six each must still fit a command, or a job could not end.
+	// FailureCodeBytesMax bounds Failure.Code. A full sample, escaped at six bytes per byte, must
+	// fit in a command, or the job could not finish.
 	FailureCodeBytesMax = 256
 	// frameBytesMax bounds one object in a snapshot: the largest is a job with a
 	// full sample of failures, some of it escaped.

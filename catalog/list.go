@@ -5,13 +5,11 @@ import (
 	"math"
 )
 
-// Query asks for one page of a project's campaigns or jobs in the order of their
-// creation.
+// Query selects a page of a project's objects in creation order.
 type Query[T any] struct {
 	Project uint32
-	// Match keeps what it returns true for; nil keeps all. It costs a walk over all
-	// of the project's objects (CampaignsMax, JobsMax: some milliseconds at most);
-	// without it a page costs its offset and its limit.
+	// Match is an optional filter. It requires a scan of the project's objects, a few milliseconds
+	// at most. Without it, the cost is Offset plus Limit.
 	Match func(*T) bool
 	// Descending lists the newest first.
 	Descending bool
@@ -20,30 +18,30 @@ type Query[T any] struct {
 	After uint32
 	// Offset skips that many matches after the cursor, for numbered pages.
 	Offset int
-	// Limit is at most PageMax; more is taken as PageMax.
+	// Limit is capped at PageMax.
 	Limit int
 }
 
-// Page is the answer to a Query.
+// Page is the result of a Query.
 type Page[T any] struct {
 	Items []*T
-	Total int  // of all matches, whatever the cursor
+	Total int  // all matches, ignoring the cursor
 	More  bool // there is at least one after Items
 }
 
-// ListCampaigns lists living campaigns.
+// ListCampaigns lists campaigns, excluding deleted ones.
 func (v View) ListCampaigns(q Query[Campaign]) Page[Campaign] {
 	return list(v.r.liveCampaigns, v.r.campaignCount, q, func(m *Campaign) (uint32, uint32) { return m.Project, m.Ordinal })
 }
 
-// Campaigns are all living campaigns of a project, the oldest first.
+// Campaigns iterates over a project's undeleted campaigns, oldest first.
 func (v View) Campaigns(project uint32) iter.Seq[*Campaign] {
 	return func(yield func(*Campaign) bool) {
 		v.r.liveCampaigns.up(keyPair(project, 0), func(_ []byte, m *Campaign) bool { return m.Project == project && yield(m) })
 	}
 }
 
-// ListJobs lists the jobs that are remembered.
+// ListJobs lists retained jobs.
 func (v View) ListJobs(q Query[Job]) Page[Job] {
 	return list(v.r.projectJobs, v.r.jobCount, q, func(j *Job) (uint32, uint32) { return j.Project, j.Ordinal })
 }
@@ -81,9 +79,8 @@ func list[T any](objects tree[T], counts tree[int], q Query[T], place func(*T) (
 	return page
 }
 
-// walk visits the project's objects in the asked order until visit returns false,
-// telling which lie behind the cursor. Without Match nobody counts those, so it
-// starts at the cursor.
+// walk visits the project's objects until visit returns false. Those behind the cursor are visited
+// only with Match, which must count them.
 func (q *Query[T]) walk(objects tree[T], place func(*T) (project, ordinal uint32), visit func(object *T, behind bool) bool) {
 	step := func(_ []byte, object *T) bool {
 		project, ordinal := place(object)

@@ -2,12 +2,13 @@ package catalog
 
 import "encoding/json"
 
-// OneLogVersion is the active version of a directory whose logs were joined: older programs would not look where the
-// former logs have put keys and names.
+// OneLogVersion is the active version after joining logs. Older binaries would miss keys and names
+// in the former logs' slots.
 const OneLogVersion = 3
 
-// WithOneLog returns the state for a directory whose logs become one. revise is asked for every document, and returns
-// another body for one that names records of those logs, else nil. The catalog stays as it is.
+// WithOneLog returns a snapshot for a directory whose logs are being joined, without changing the
+// catalog. revise returns a new body for each document that references log records, and nil for
+// others.
 func (v View) WithOneLog(revise func(*Document) (json.RawMessage, error)) (_ *Snapshot, err error) {
 	next, cluster := *v.r, *v.r.cluster
 	cluster.Shards, cluster.FormerShards = 1, cluster.Shards

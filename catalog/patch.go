@@ -1,30 +1,29 @@
 package catalog
 
-// Patch is what an update says about one field: nothing (the zero value, and the
-// field stays whatever it is by then), a new value, or "clear", which is null in
-// JSON. So two updates of different fields never undo each other.
+// Patch is an optional field update: unchanged (the zero value), set, or cleared (JSON null).
+// Updates to different fields thus never conflict.
 type Patch[T any] struct {
 	value T
 	set   bool
 	clear bool
 }
 
-// Set gives the field a value.
+// Set returns a patch that sets the field.
 func Set[T any](value T) Patch[T] { return Patch[T]{value: value, set: true} }
 
-// Clear empties the field.
+// Clear returns a patch that clears the field.
 func Clear[T any]() Patch[T] { return Patch[T]{clear: true} }
 
-// IsZero reports that the field is left alone; encoding/json's omitzero uses it.
+// IsZero reports whether the field is unchanged, as used by omitzero.
 func (p Patch[T]) IsZero() bool { return !p.set && !p.clear }
 
 // Get returns the new value; ok is false when the field is cleared or left alone.
 func (p Patch[T]) Get() (value T, ok bool) { return p.value, p.set }
 
-// IsClear reports that the field is emptied.
+// IsClear reports whether the field is cleared.
 func (p Patch[T]) IsClear() bool { return p.clear }
 
-// Apply writes the new value, if there is one, into a field outside the catalog's objects.
+// Apply applies the patch to field, which must not be part of a published object.
 func (p Patch[T]) Apply(field *T) {
 	if !p.IsZero() {
 		*field = p.value
@@ -50,7 +49,7 @@ func (p *Patch[T]) UnmarshalJSON(data []byte) error {
 	return unmarshal(data, &p.value)
 }
 
-// onto writes the patch into a field and notes its name when it says anything.
+// onto applies a nonzero patch and appends name to changed.
 func (p Patch[T]) onto(field *T, name string, changed *[]string) {
 	if p.IsZero() {
 		return

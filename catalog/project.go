@@ -2,8 +2,7 @@ package catalog
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Init fixes what a data directory is. It comes once, before everything else;
-// a second one is DuplicateFound and changes nothing.
+// Init initializes the cluster and must be the first command. Repeating it returns DuplicateFound.
 type Init struct {
 	ID       string `json:"id"`
 	Secret   Secret `json:"secret"`
@@ -12,7 +11,7 @@ type Init struct {
 	Currency string `json:"currency"`
 }
 
-// CreateProject makes a tenant. CaseSensitive and CodeVersion can never change.
+// CreateProject creates a tenant. CaseSensitive and CodeVersion are immutable.
 type CreateProject struct {
 	Name              string `json:"name"`
 	Currency          string `json:"currency"`
@@ -29,8 +28,7 @@ type CreateProject struct {
 	QuestionsStop     bool   `json:"questions_stop_imports,omitempty" since:"4"`
 }
 
-// UpdateProject changes settings of a project, or switches it. Every update
-// raises the project's fence.
+// UpdateProject patches a project's settings and raises its fence.
 type UpdateProject struct {
 	Project           uint32        `json:"project"`
 	Name              Patch[string] `json:"name,omitzero"`
@@ -193,7 +191,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	if p.Active != old.Active {
 		x.record(switched("project", p.Active), p.Ordinal, p.ID, summary{Name: p.Name})
 	}
-	if len(changed) > switches { // they name categories and products, and may be long
+	if len(changed) > switches { // these fields can be large
 		return x.doneIfRoom(p.ID, p.Ordinal)
 	}
 	return x.done(p.ID, p.Ordinal)

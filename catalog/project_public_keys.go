@@ -2,19 +2,18 @@ package catalog
 
 import "slices"
 
-// PublicKeys is what a project lets shoppers' browsers do. Its words are the API's, opaque
-// here.
+// PublicKeys configures browser access. Its strings are opaque API values.
 type PublicKeys struct {
 	// Origins are the web sites whose pages may use the project's public keys.
 	Origins []string `json:"origins,omitempty"`
-	// Allow has what a public key may do beside validating.
+	// Allow lists the operations permitted in addition to validation.
 	Allow []string `json:"allow,omitempty"`
 }
 
-// Allows reports whether a public key may do what a word stands for.
+// Allows reports whether public keys may perform the operation.
 func (k *PublicKeys) Allows(word string) bool { return slices.Contains(k.Allow, word) }
 
-// PublicKeysPatch replaces the lists that it names.
+// PublicKeysPatch replaces the lists that are set.
 type PublicKeysPatch struct {
 	Origins Patch[[]string] `json:"origins,omitzero"`
 	Allow   Patch[[]string] `json:"allow,omitzero"`

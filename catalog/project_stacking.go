@@ -1,8 +1,7 @@
 package catalog
 
-// StackingRules are what a project says about several codes on one order. Its words
-// are the API's, opaque here. What is 0 or empty was not said: there the defaults of
-// whoever reads it hold.
+// StackingRules control how codes combine on an order. The values are opaque here; zero values
+// select the reader's defaults.
 type StackingRules struct {
 	Redeemables          int64    `json:"redeemables_limit,omitempty"`
 	Applicable           int64    `json:"applicable_redeemables_limit,omitempty"`
@@ -14,13 +13,13 @@ type StackingRules struct {
 	Mode                 string   `json:"redeemables_application_mode,omitempty"`
 	Sorting              string   `json:"redeemables_sorting_rule,omitempty"`
 	Hierarchy            []string `json:"category_hierarchy,omitempty"`
-	// NoEffect is empty in a project that the first release made, which knew one way.
+	// NoEffect is empty in projects created by the first release, which had no such option.
 	NoEffect string `json:"redeemables_no_effect_rule,omitempty"`
-	// GiftCards is when cards pay; empty is in the order of the request.
+	// GiftCards selects when cards are charged; empty means request order.
 	GiftCards string `json:"gift_cards,omitempty" since:"3"`
 }
 
-// StackingPatch changes the rules that it names. A cleared one was not said.
+// StackingPatch updates StackingRules. Clearing a rule restores its default.
 type StackingPatch struct {
 	Redeemables          Patch[int64]    `json:"redeemables_limit,omitzero"`
 	Applicable           Patch[int64]    `json:"applicable_redeemables_limit,omitzero"`
@@ -51,7 +50,6 @@ func (p *StackingPatch) check(c *checker) {
 	c.wordOrNone("stacking_rules.gift_cards", p.GiftCards.value)
 }
 
-// names checks a list of names.
 func (c *checker) names(field string, names []string, most int) {
 	c.that(len(names) <= most, field, "too many")
 	for _, name := range names {

@@ -6,8 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// receipt remembers a success under its idempotency key (P3). Refusals leave
-// none: they are decided afresh.
+// receipt stores a success under its idempotency key (P3). Rejections are not stored.
 type receipt struct {
 	Project            uint32 `json:"project,omitempty"`
 	Kind               Kind   `json:"kind"`
@@ -21,8 +20,7 @@ type receipt struct {
 	Reply              Reply  `json:"reply"`
 }
 
-// receiptKey spells the scope of a key out: two requests share a receipt only if
-// project, operation, anchor and key are the same, not merely some hash of them.
+// receiptKey concatenates the scope instead of hashing it, so scopes cannot collide.
 func receiptKey(project uint32, kind Kind, anchor []byte, key coupon.Hash) []byte {
 	be := binary.BigEndian
 	out := make([]byte, 0, 4+2+16+len(anchor))
@@ -37,16 +35,13 @@ func (r *receipt) key() []byte {
 	return receiptKey(r.Project, r.Kind, r.Anchor, coupon.Hash{Hi: r.KeyHi, Lo: r.KeyLo})
 }
 
-// age orders receipts by when they may go. The index makes it unique: an entry
-// writes one receipt at most.
+// age orders receipts by expiration, then by their unique log index.
 func (r *receipt) age() []byte {
 	return binary.BigEndian.AppendUint64(key64(uint64(r.Expires)), r.Reply.Index)
 }
 
-// replay looks a command's key up. found is false when there is nothing to say:
-// no key, or one that is not remembered. A fingerprint of another version cannot
-// be compared: then the key alone decides, because an honest retry across an
-// upgrade must not be told that nothing was done.
+// replay looks up the command's receipt. Fingerprints of different versions are not compared, so
+// that retries across an upgrade still replay.
 func (r *root) replay(h *Header, b Body) (reply Reply, found bool) {
 	if h.Key.IsZero() {
 		return Reply{}, false
@@ -64,16 +59,13 @@ func (r *root) replay(h *Header, b Body) (reply Reply, found bool) {
 	return reply, true
 }
 
-// Replay says what Apply would answer to the command from its memory of keys:
-// the first success, or KeyConflict. Whoever is about to refuse a command for what
-// the state says now asks here first, since a retry must get its first answer
-// whatever has changed (P3). Of b only the kind and what makes up the scope of the
-// key are looked at.
+// Replay returns the stored success for a command's key, or KeyConflict. Call it before rejecting a
+// request based on current state, since a retry must get its original response (P3). Only the kind
+// and key scope of b are used.
 func (v View) Replay(h *Header, b Body) (reply Reply, found bool) { return v.r.replay(h, b) }
 
-// CampaignOfKey finds a campaign in which the key put a job of the kind, by the
-// name or id that it has or had: a deleted one still answers for its jobs. Of
-// several it is the youngest.
+// CampaignOfKey returns the newest campaign, even if deleted, that has the name or ID ref and a job
+// of the kind created under key.
 func (v View) CampaignOfKey(project uint32, jobKind string, key coupon.Hash, ref string) (*Campaign, bool) {
 	if key.IsZero() {
 		return nil, false
@@ -82,7 +74,7 @@ func (v View) CampaignOfKey(project uint32, jobKind string, key coupon.Hash, ref
 	v.r.receipts.under(receiptKey(project, KindPutJob, []byte(jobKind), key), func(kept *receipt) {
 		ordinal := kept.Anchor[len(jobKind):]
 		if len(ordinal) != 4 || v.r.now >= kept.Expires {
-			return // a kind with a longer name, or over
+			return // another kind with this prefix, or expired
 		}
 		m := v.Campaign(binary.BigEndian.Uint32(ordinal))
 		if m != nil && (m.ID == ref || m.Name == ref) && (found == nil || m.Ordinal > found.Ordinal) {
@@ -92,9 +84,8 @@ func (v View) CampaignOfKey(project uint32, jobKind string, key coupon.Hash, ref
 	return found, found != nil
 }
 
-// remember writes the receipt of a success. It reports false when the memory of
-// callers' keys is full; then the command is refused, for forgetting a younger
-// key would break P3.
+// remember stores the receipt of a success. It returns false at ReceiptsMax, since evicting a live
+// key would violate P3.
 func (x *txn) remember(b Body) bool {
 	if x.header.Key.IsZero() {
 		return true
@@ -141,8 +132,8 @@ func (r *root) forget(gone *receipt) {
 	}
 }
 
-// sweepReceipts drops a bounded number of receipts whose time is over, the
-// callers' first: theirs is the budget that can refuse.
+// sweepReceipts drops a bounded number of expired receipts. Client keys go first, since only their
+// limit rejects commands.
 func (r *root) sweepReceipts() {
 	for range receiptsSweptPerCommand {
 		oldest, ok := r.ages.first()
@@ -156,7 +147,7 @@ func (r *root) sweepReceipts() {
 	}
 }
 
-// KeyOfJob finds the key that a job was put under, if it is remembered.
+// KeyOfJob returns the idempotency key that created a job, if it is still retained.
 func (v View) KeyOfJob(j *Job) (key coupon.Hash, ok bool) {
 	be := binary.BigEndian
 	v.r.receipts.under(be.AppendUint16(be.AppendUint32(nil, j.Project), uint16(KindPutJob)), func(kept *receipt) {
@@ -167,7 +158,7 @@ func (v View) KeyOfJob(j *Job) (key coupon.Hash, ok bool) {
 	return key, ok
 }
 
-// freeKeyOf gives up the key of a job that is undone: the same request is to make another one.
+// freeKeyOf releases an undone job's key, so that the same request creates a new job.
 func (x *txn) freeKeyOf(b *PutJob) {
 	undone := x.job(b.Project, b.Undoes)
 	if undone == nil {

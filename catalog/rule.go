@@ -7,23 +7,23 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// ValidationRule is what orders and redemptions must meet where campaigns follow it.
+// ValidationRule is a set of conditions on the orders and redemptions of its assigned campaigns.
 type ValidationRule struct {
 	ID      string `json:"id"`
 	Ordinal uint32 `json:"ordinal"`
 	Project uint32 `json:"project"`
 	Name    string `json:"name,omitempty"`
-	// Definition has the rules in the API's words, opaque here. A tombstone has none.
+	// Definition is opaque API JSON. It is nil in a tombstone.
 	Definition json.RawMessage `json:"definition,omitempty"`
 	Created    int64           `json:"created"`
 	Updated    int64           `json:"updated"`
 	Deleted    int64           `json:"deleted,omitempty"`
 	Version    uint64          `json:"version"`
-	// Earlier is what it was before its last changes, the newest first: returns ask the rules of the day of the sale.
+	// Earlier holds previous versions, newest first. Returns use the version at the time of sale.
 	Earlier []*ValidationRule `json:"earlier,omitempty"`
 }
 
-// AsOf is the rule as it was at a time; nil where it was not there, or that version is not kept.
+// AsOf returns the version in effect at a time, or nil if none is retained.
 func (r *ValidationRule) AsOf(at int64) *ValidationRule {
 	if r.Updated <= at {
 		return r
@@ -36,7 +36,7 @@ func (r *ValidationRule) AsOf(at int64) *ValidationRule {
 	return nil
 }
 
-// RuleAssignment makes a campaign follow a validation rule. It belongs to the campaign.
+// RuleAssignment links a validation rule to a campaign, which owns the link.
 type RuleAssignment struct {
 	ID       string `json:"id"`
 	Rule     uint32 `json:"rule"`
@@ -44,40 +44,39 @@ type RuleAssignment struct {
 	Created  int64  `json:"created"`
 }
 
-// CreateRule makes a validation rule, which nothing follows yet.
+// CreateRule creates an unassigned validation rule.
 type CreateRule struct {
 	Project    uint32          `json:"project"`
 	Name       string          `json:"name,omitempty"`
 	Definition json.RawMessage `json:"definition"`
 }
 
-// UpdateRule replaces a validation rule. Basis is the version that it was made from;
-// another one is Reevaluate.
+// UpdateRule replaces a validation rule. It returns Reevaluate unless the version equals Basis.
 type UpdateRule struct {
 	Project    uint32          `json:"project"`
 	Rule       uint32          `json:"rule"`
 	Basis      uint64          `json:"basis"`
 	Name       string          `json:"name,omitempty"`
 	Definition json.RawMessage `json:"definition"`
-	// Keep: what it was stays among its earlier versions. Without that it has none from now on.
+	// Keep retains the old version. Otherwise all earlier versions are dropped.
 	Keep bool `json:"keep,omitempty" since:"3"`
 }
 
-// DeleteRule leaves a tombstone, since ordinals are never reused. A rule that a campaign
-// follows is Reevaluate.
+// DeleteRule leaves a tombstone, since ordinals are never reused. It returns Reevaluate for an
+// assigned rule.
 type DeleteRule struct {
 	Project uint32 `json:"project"`
 	Rule    uint32 `json:"rule"`
 }
 
-// AssignRule makes a campaign follow a rule. If it does already, the assignment stays.
+// AssignRule assigns a rule to a campaign. It is idempotent.
 type AssignRule struct {
 	Project  uint32 `json:"project"`
 	Rule     uint32 `json:"rule"`
 	Campaign uint32 `json:"campaign"`
 }
 
-// UnassignRule ends an assignment.
+// UnassignRule removes an assignment.
 type UnassignRule struct {
 	Project    uint32 `json:"project"`
 	Campaign   uint32 `json:"campaign"`
@@ -185,7 +184,7 @@ func (b *UpdateRule) apply(x *txn) Reply {
 	return x.doneIfRoom(r.ID, r.Ordinal)
 }
 
-// replaceRules makes a campaign follow just these rules. An assignment that stays keeps its id.
+// replaceRules returns assignments for exactly these rules, preserving existing IDs.
 func (x *txn) replaceRules(old *Campaign, rules []uint32) (out []RuleAssignment, refusal coupon.Outcome) {
 	for _, rule := range rules {
 		if x.rule(old.Project, rule) == nil {
@@ -201,8 +200,8 @@ func (x *txn) replaceRules(old *Campaign, rules []uint32) (out []RuleAssignment,
 	return out, coupon.OK
 }
 
-// raiseForRule raises the fence of the campaign that follows a rule. That of the project
-// stands for several: a command raises one.
+// raiseForRule fences the rule's campaign, or the project if there are several: a command raises
+// only one fence.
 func (x *txn) raiseForRule(r *ValidationRule) {
 	var campaigns []uint32
 	x.next.assignments.up(keyPair(r.Ordinal, 0), func(_ []byte, a *RuleAssignment) bool {
@@ -213,7 +212,7 @@ func (x *txn) raiseForRule(r *ValidationRule) {
 	})
 	codes, _ := x.next.documentCount.at(key32(documentGroup(r.Project, DocumentTerms)))
 	switch {
-	case codes != nil && *codes > 0: // single codes follow rules, too, and this one perhaps
+	case codes != nil && *codes > 0: // individual codes may use the rule
 		x.raise(ProjectFence, r.Project)
 	case len(campaigns) == 0:
 	case len(campaigns) == 1:
@@ -243,7 +242,7 @@ func (b *AssignRule) apply(x *txn) Reply {
 	if rule == nil || old == nil {
 		return refuse(coupon.ResourceNotFound)
 	}
-	x.raise(CampaignFence, old.Ordinal) // also for one that is there: its own answer may be under way
+	x.raise(CampaignFence, old.Ordinal) // even if already assigned: that change may be unacknowledged
 	for i := range old.Rules {
 		if old.Rules[i].Rule == b.Rule {
 			return x.done(old.Rules[i].ID, old.Ordinal)

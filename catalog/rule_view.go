@@ -1,6 +1,5 @@
 package catalog
 
-// putRule publishes a new state of a validation rule, as the other put functions do.
 func (r *root) putRule(old, rule *ValidationRule) {
 	if old != nil {
 		r.bytes -= encodedSize(old)
@@ -22,7 +21,7 @@ func (r *root) putRule(old, rule *ValidationRule) {
 	r.liveRules = r.liveRules.put(keyPair(rule.Project, rule.Ordinal), rule)
 }
 
-// putAssignments keeps the index of which campaigns follow a rule.
+// putAssignments updates the index from rules to campaigns.
 func (r *root) putAssignments(old, m *Campaign) {
 	if old != nil {
 		for i := range old.Rules {
@@ -43,14 +42,13 @@ func (r *root) assignmentsOf(rule uint32) int {
 	return 0
 }
 
-// ValidationRule returns a rule by ordinal, also a tombstone, or nil. It is on the path of
-// each redemption whose campaign follows one.
+// ValidationRule returns a rule or tombstone by ordinal, or nil. It is on the redemption hot path.
 func (v View) ValidationRule(ordinal uint32) *ValidationRule {
 	r, _ := v.r.rules.at(key32(ordinal))
 	return r
 }
 
-// ValidationRuleByID finds a living rule of a project by its public id.
+// ValidationRuleByID finds an undeleted rule by public ID.
 func (v View) ValidationRuleByID(project uint32, id string) (*ValidationRule, bool) {
 	r, ok := v.r.ruleIDs.get(id)
 	if !ok || r.Project != project {
@@ -59,17 +57,17 @@ func (v View) ValidationRuleByID(project uint32, id string) (*ValidationRule, bo
 	return r, true
 }
 
-// ListValidationRules lists living rules.
+// ListValidationRules lists undeleted rules.
 func (v View) ListValidationRules(q Query[ValidationRule]) Page[ValidationRule] {
 	return list(v.r.liveRules, v.r.ruleCount, q, func(r *ValidationRule) (uint32, uint32) { return r.Project, r.Ordinal })
 }
 
-// EachValidationRule calls visit for the living rules of a project, in the order of their creation.
+// EachValidationRule visits a project's undeleted rules in creation order.
 func (v View) EachValidationRule(project uint32, visit func(*ValidationRule)) {
 	v.r.liveRules.under(key32(project), visit)
 }
 
-// EachAssignment calls visit for the campaigns that follow a rule, in their order.
+// EachAssignment visits a rule's assignments in campaign order.
 func (v View) EachAssignment(rule uint32, visit func(*RuleAssignment)) {
 	v.r.assignments.under(key32(rule), visit)
 }
@@ -85,5 +83,5 @@ func (v View) Assignment(rule uint32, id string) (found *RuleAssignment, ok bool
 	return found, found != nil
 }
 
-// AssignmentsOf counts the campaigns that follow a rule.
+// AssignmentsOf returns the number of campaigns assigned to a rule.
 func (v View) AssignmentsOf(rule uint32) int { return v.r.assignmentsOf(rule) }

@@ -5,20 +5,20 @@ import (
 	"strconv"
 )
 
-// A cluster is upgraded one node after the other. What the older ones cannot read must not be
-// committed meanwhile: they would stop. So Since says which active version of the log a command
-// needs, and who proposes it waits for that version (raftstore's RaiseVersion).
+// During a rolling upgrade, committing a command that older nodes cannot read would stop them.
+// Since returns the log version that a command requires, and proposers wait for it (see
+// RaiseVersion in raftstore).
 //
-// Kinds that are appended need the newest version by themselves. A new field of a command says so by
-// the tag `since:"4"`, and must be left out of the JSON while it is empty.
+// New kinds require the newest version automatically. A new field needs a tag such as `since:"4"`
+// and must be omitted from JSON when empty.
 const (
 	// NewestVersion is the newest active version that this package can read.
 	NewestVersion = Format4
 	// Format4 gates everything that v1.2.0 cannot read or would apply differently.
 	Format4 = 4
-	// AuditVersion is the one since which the journal says who did what.
+	// AuditVersion is the first version with the audit log.
 	AuditVersion = 2
-	// OrdersVersion is the one since which an order is spared a second payment under another key.
+	// OrdersVersion is the first version that prevents paying an order twice under different keys.
 	OrdersVersion = 3
 	firstVersion  = 1
 )
@@ -33,7 +33,7 @@ var newestKinds = [NewestVersion]struct {
 	OrdersVersion: {KindCancelJob, DocumentTill},
 }
 
-// sinceKind returns the first version whose kinds, as newest tells them, go as far as that.
+// sinceKind returns the first version that satisfies the predicate, or NewestVersion.
 func sinceKind(newest func(version int) bool) uint32 {
 	for version := firstVersion; version < NewestVersion; version++ {
 		if newest(version) {
@@ -78,7 +78,7 @@ func sinceOf(v reflect.Value) uint32 {
 	return need
 }
 
-// sinceField returns the version that a field's tag says, or the first.
+// sinceField returns the version in a field's since tag, or firstVersion.
 func sinceField(f reflect.StructField) uint32 {
 	tag := f.Tag.Get("since")
 	if tag == "" {

@@ -11,10 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// A snapshot is a magic, a version and a run of frames: kind u8, length u32 little
-// endian, compact JSON. Frames come in a fixed order (header, cluster, then each
-// table in key order) and end with an end frame, so equal states have equal
-// bytes. Blocks and checksums are the business of whoever stores the snapshot.
+// A snapshot is a magic string, a version and a sequence of frames: kind u8, length u32
+// little-endian, compact JSON. The order is fixed (header, cluster, each table by key, end), so
+// equal states have equal bytes. The storage layer adds checksums.
 const (
 	snapshotMagic   = "SCRIPCAT"
 	snapshotVersion = 1
@@ -36,13 +35,12 @@ const (
 	frameEnd      = 255
 )
 
-// snapshotHeader holds what is no object.
 type snapshotHeader struct {
 	Index   uint64 `json:"index"`
 	Now     int64  `json:"now"`
 	LastSeq uint64 `json:"last_seq"`
 	LastJob uint32 `json:"last_job"`
-	// LastDocument is absent where there has never been one.
+	// LastDocument is omitted if no document was ever created.
 	LastDocument uint32 `json:"last_document,omitempty"`
 }
 
@@ -51,15 +49,13 @@ type snapshotEnd struct {
 	Frames uint64 `json:"frames"`
 }
 
-// Snapshot is the catalog as it was at one moment. It shares what has not changed and
-// never holds up Apply.
+// Snapshot is a point-in-time catalog state. It shares unchanged data and never blocks Apply.
 type Snapshot struct{ r *root }
 
-// Snapshot returns the state of this moment: one pointer, no I/O. Its error is always nil; it is there
-// for the shape of a replicated machine.
+// Snapshot captures the current state in constant time. The error is always nil.
 func (c *Catalog) Snapshot() (*Snapshot, error) { return &Snapshot{c.state.Load()}, nil }
 
-// Release lets go of the state.
+// Release drops the reference to the state.
 func (f *Snapshot) Release() { f.r = nil }
 
 // WriteTo writes the snapshot and returns its length.

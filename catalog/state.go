@@ -1,13 +1,12 @@
 package catalog
 
-// root is the whole state at one catalog index. It is a value: a command works
-// on a copy, and a reader that took one keeps it for as long as it likes (C5).
+// root is the entire state at one index. Commands modify a copy, so readers may hold it
+// indefinitely (C5).
 type root struct {
-	index   uint64 // of the last entry applied, also one that carried only time
-	now     int64  // replicated time, unix milliseconds; never 0, which means "never"
-	lastSeq uint64 // of the journal
-	lastJob uint32 // ordinal of the youngest job
-	// lastDocument is the ordinal of the youngest document.
+	index        uint64 // of the last entry applied, also one that carried only time
+	now          int64  // replicated time, unix milliseconds; never 0, which means "never"
+	lastSeq      uint64 // of the journal
+	lastJob      uint32 // last job ordinal
 	lastDocument uint32
 	bytes        int64 // encoded size of all objects
 
@@ -25,8 +24,8 @@ type root struct {
 	journal tree[Record] // by seq
 
 	receipts   tree[receipt] // by scope and key
-	ages       tree[receipt] // the callers' ones, by age
-	mintedAges tree[receipt] // the engine's own, by age
+	ages       tree[receipt] // client keys, by expiration
+	mintedAges tree[receipt] // generated keys, by expiration
 
 	// Indexes, derived from the objects: rebuilt by Restore, absent in the snapshot.
 	projectNames  tree[Project]
@@ -34,19 +33,19 @@ type root struct {
 	appIDs        tree[Key]
 	keyIDs        tree[Key]
 	projectKeys   tree[Key]      // by project and ordinal
-	campaignNames tree[Campaign] // by project and name, living only
-	campaignIDs   tree[Campaign] // living only
-	liveCampaigns tree[Campaign] // by project and ordinal, living only
-	campaignCount tree[int]      // of the living, by project
+	campaignNames tree[Campaign] // by project and name; no tombstones
+	campaignIDs   tree[Campaign] // no tombstones
+	liveCampaigns tree[Campaign] // by project and ordinal; no tombstones
+	campaignCount tree[int]      // by project; no tombstones
 	jobIDs        tree[Job]
 	projectJobs   tree[Job] // by project and ordinal
 	jobCount      tree[int] // by project
 	activeJobs    tree[Job] // by ordinal
 	finishedJobs  tree[Job] // by ordinal
 
-	ruleIDs         tree[ValidationRule] // living only
-	liveRules       tree[ValidationRule] // by project and ordinal, living only
-	ruleCount       tree[int]            // of the living, by project
+	ruleIDs         tree[ValidationRule] // no tombstones
+	liveRules       tree[ValidationRule] // by project and ordinal; no tombstones
+	ruleCount       tree[int]            // by project; no tombstones
 	assignments     tree[RuleAssignment] // by rule and campaign
 	assignmentCount tree[int]            // by rule
 
@@ -65,14 +64,13 @@ func newRoot() *root {
 	return r
 }
 
-// anyTree is what all trees of a root have in common.
 type anyTree interface {
 	init()
 	beginBulk()
 	endBulk()
 }
 
-// trees lists every tree of r; one that is missing here is nil and shows at once.
+// trees must list every tree; an omitted one is never initialized.
 func (r *root) trees() []anyTree {
 	return []anyTree{
 		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.journal,
@@ -85,9 +83,8 @@ func (r *root) trees() []anyTree {
 	}
 }
 
-// inBulk runs build, which may put and drop but not walk, on a root that nobody
-// else sees. Without it every put would copy a path of the tree, and a start with
-// a full catalog would take seconds more.
+// inBulk runs build on an unpublished root without path copying, which saves seconds at startup.
+// build must not iterate.
 func (r *root) inBulk(build func() error) error {
 	for _, t := range r.trees() {
 		t.beginBulk()
@@ -177,7 +174,7 @@ func (r *root) forgetJob(j *Job) {
 	r.finishedJobs = r.finishedJobs.drop(key32(j.Ordinal))
 }
 
-// tally returns counts with the one of a project, or of a rule, changed.
+// tally returns counts with one entry adjusted.
 func tally(counts tree[int], ordinal uint32, by int) tree[int] {
 	if n, ok := counts.at(key32(ordinal)); ok {
 		by += *n
@@ -185,6 +182,6 @@ func tally(counts tree[int], ordinal uint32, by int) tree[int] {
 	return counts.put(key32(ordinal), &by)
 }
 
-// encodedSize is what an object counts in StateBytesMax: its bytes in a snapshot.
-// An encoding is a few microseconds, and changes here come by the second.
+// encodedSize returns an object's snapshot size, for StateBytesMax. Encoding is cheap at the
+// catalog's write rate.
 func encodedSize(object any) int64 { return int64(len(mustMarshal(object))) }

@@ -6,14 +6,11 @@ import (
 	iradix "github.com/hashicorp/go-immutable-radix"
 )
 
-// tree is a persistent ordered map from bytes to *V: put and drop return a new
-// tree and leave the old one to its readers. It gives the catalog three things
-// at once: a View is one pointer, a snapshot is one pointer, and iteration
-// is always in key order, so that nothing can show the order of a Go map.
+// tree is a persistent ordered map. Views and snapshots are therefore a single pointer, and
+// iteration is deterministic.
 type tree[V any] struct {
 	t *iradix.Tree
-	// bulk collects changes in place while a Restore builds a state that nobody
-	// sees yet; only at, get, put and drop work then.
+	// bulk mutates in place during Restore. Only point operations work while it is set.
 	bulk *iradix.Txn
 }
 
@@ -28,7 +25,7 @@ func (t tree[V]) size() int { return t.t.Len() }
 // get looks up a key given as a string.
 func (t tree[V]) get(key string) (*V, bool) { return t.at([]byte(key)) }
 
-// at looks up a key. It does not allocate and keeps nothing of key.
+// at looks up key without allocating or retaining it.
 func (t tree[V]) at(key []byte) (*V, bool) {
 	var found any
 	var ok bool
@@ -43,7 +40,7 @@ func (t tree[V]) at(key []byte) (*V, bool) {
 	return found.(*V), true
 }
 
-// put owns key from here on.
+// put takes ownership of key.
 func (t tree[V]) put(key []byte, value *V) tree[V] {
 	if t.bulk != nil {
 		t.bulk.Insert(key, value)
@@ -94,7 +91,7 @@ func (t tree[V]) under(prefix []byte, visit func(value *V)) {
 	}
 }
 
-// down is up in descending order, for keys ≤ from.
+// down visits keys ≤ from in descending order.
 func (t tree[V]) down(from []byte, visit func(key []byte, value *V) bool) {
 	it := t.t.Root().ReverseIterator()
 	it.SeekReverseLowerBound(from)

@@ -2,13 +2,11 @@ package catalog
 
 import "math"
 
-// View is the catalog at one index: whatever is read through one View belongs
-// together, and Index says what an evaluation has seen (P7). It costs one atomic
-// load, is safe for any number of goroutines and never goes stale by itself:
-// take a new one for each request. Objects are shared: do not write into them.
+// View is an immutable state of the catalog at one index (P7). It costs one atomic load and is safe
+// for concurrent use. Take a new one for each request, and do not modify the objects it returns.
 type View struct{ r *root }
 
-// View returns the catalog as it is now.
+// View returns the current state.
 func (c *Catalog) View() View { return View{c.state.Load()} }
 
 // Index is the log position of the last applied entry; it covers entries that
@@ -18,7 +16,7 @@ func (v View) Index() uint64 { return v.r.index }
 // Time is replicated time in unix milliseconds (P9), at least 1.
 func (v View) Time() int64 { return v.r.now }
 
-// Bytes is what projects, keys, campaigns, rules and jobs occupy of StateBytesMax.
+// Bytes returns the size counted against StateBytesMax.
 func (v View) Bytes() int64 { return v.r.bytes }
 
 // Cluster is nil before Init was applied.
@@ -55,9 +53,8 @@ func (v View) Key(ordinal uint32) *Key {
 	return k
 }
 
-// KeyByAppID finds a key, revoked or not, by what a request sends; Key.Accepts
-// decides. It is on every request's path: it does not allocate and keeps nothing
-// of appID.
+// KeyByAppID finds a key, even if revoked; use Key.Accepts to authenticate. It does not allocate or
+// retain appID.
 func (v View) KeyByAppID(appID []byte) (*Key, bool) { return v.r.appIDs.at(appID) }
 
 // KeyByID finds a key, revoked or not, by its public id.
@@ -82,8 +79,7 @@ func (v View) Campaign(ordinal uint32) *Campaign {
 	return m
 }
 
-// CampaignByRef finds a living campaign of a project by name or id; a name wins
-// over an id of the same text.
+// CampaignByRef finds an undeleted campaign by name or, failing that, by ID.
 func (v View) CampaignByRef(project uint32, ref string) (*Campaign, bool) {
 	if m, ok := v.r.campaignNames.at(keyName(project, ref)); ok {
 		return m, true
@@ -95,7 +91,7 @@ func (v View) CampaignByRef(project uint32, ref string) (*Campaign, bool) {
 	return m, true
 }
 
-// Job returns a job by ordinal, or nil when there was none or it is forgotten.
+// Job returns a job by ordinal, or nil if it is unknown or evicted.
 func (v View) Job(ordinal uint32) *Job {
 	j, _ := v.r.jobs.at(key32(ordinal))
 	return j
@@ -110,8 +106,7 @@ func (v View) JobByID(project uint32, id string) (*Job, bool) {
 	return j, true
 }
 
-// ActiveJobs lists the unfinished jobs of all projects, oldest first: what a
-// leader has to drive. At most JobsActiveMax.
+// ActiveJobs returns the unfinished jobs of all projects, oldest first: at most JobsActiveMax.
 func (v View) ActiveJobs() []*Job {
 	out := make([]*Job, 0, v.r.activeJobs.size())
 	v.r.activeJobs.up(nil, func(_ []byte, j *Job) bool {
@@ -132,8 +127,8 @@ func (v View) FinishedJobs(kind string, most int) (out []*Job) {
 	return out
 }
 
-// PendingFences lists the raises that the shards still owe, projects first, each
-// by ordinal. Whoever leads the catalog redrives them.
+// PendingFences returns the fences that the catalog leader must still raise, projects first, then
+// by ordinal.
 func (v View) PendingFences() []Fence {
 	out := make([]Fence, 0, v.r.fences.size())
 	v.r.fences.up(nil, func(_ []byte, f *Fence) bool {
@@ -143,7 +138,7 @@ func (v View) PendingFences() []Fence {
 	return out
 }
 
-// FenceOwed is the raise that the shards still owe about a project or a campaign.
+// FenceOwed returns the pending fence of a project or campaign.
 func (v View) FenceOwed(scope FenceScope, ordinal uint32) (Fence, bool) {
 	if v.r.fences.size() == 0 {
 		return Fence{}, false
@@ -155,7 +150,7 @@ func (v View) FenceOwed(scope FenceScope, ordinal uint32) (Fence, bool) {
 	return *f, true
 }
 
-// FencePending reports whether the raise that f asks for is still owed.
+// FencePending reports whether f has yet to be raised.
 func (v View) FencePending(f Fence) bool {
 	owed, ok := v.FenceOwed(f.Scope, f.Ordinal)
 	return ok && f.Scope != NoFence && owed.Index >= f.Index

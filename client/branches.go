@@ -9,10 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// InBranch has a server ask for a branch, by its id or source id. The key of a till needs none.
+// InBranch makes a call on behalf of a store, given by ID or source ID. A register's key does not
+// need it.
 func InBranch(ref string) Option { return func(q *call) { q.branch = ref } }
 
-// PutBranch creates a branch, or changes the one with that source id. Options: Key.
+// PutBranch upserts a store by source ID. Options: Key.
 func (c *Client) PutBranch(ctx context.Context, req *wire.BranchPut, opts ...Option) (*wire.Branch, error) {
 	return send[wire.Branch](ctx, c, changing(http.MethodPost, opts, "branches"), req)
 }
@@ -22,17 +23,17 @@ func (c *Client) UpdateBranch(ctx context.Context, ref string, req *wire.BranchP
 	return send[wire.Branch](ctx, c, changing(http.MethodPut, nil, "branches", ref), req)
 }
 
-// Branch reads a branch by its id or source id.
+// Branch returns a store by ID or source ID.
 func (c *Client) Branch(ctx context.Context, ref string) (*wire.Branch, error) {
 	return get[wire.Branch](ctx, c, reading("branches", ref))
 }
 
-// Branches lists branches, also those that are closed.
+// Branches lists stores, including closed ones.
 func (c *Client) Branches(ctx context.Context, p Page) (*wire.List[wire.Branch], error) {
 	return get[wire.List[wire.Branch]](ctx, c, reading("branches").ask(p.values()))
 }
 
-// PutTill creates a till, or changes the one with that source id. Options: Key.
+// PutTill upserts a register by source ID. Options: Key.
 func (c *Client) PutTill(ctx context.Context, req *wire.TillPut, opts ...Option) (*wire.Till, error) {
 	return send[wire.Till](ctx, c, changing(http.MethodPost, opts, "tills"), req)
 }
@@ -42,32 +43,33 @@ func (c *Client) UpdateTill(ctx context.Context, ref string, req *wire.TillPut) 
 	return send[wire.Till](ctx, c, changing(http.MethodPut, nil, "tills", ref), req)
 }
 
-// Till reads a till by its id or source id.
+// Till returns a register by ID or source ID.
 func (c *Client) Till(ctx context.Context, ref string) (*wire.Till, error) {
 	return get[wire.Till](ctx, c, reading("tills", ref))
 }
 
-// Tills lists tills, also those that are closed.
+// Tills lists registers, including closed ones.
 func (c *Client) Tills(ctx context.Context, p Page) (*wire.List[wire.Till], error) {
 	return get[wire.List[wire.Till]](ctx, c, reading("tills").ask(p.values()))
 }
 
-// BranchBudgets lists the branches in which the codes of a campaign hold, with what each has taken of its limits.
+// BranchBudgets lists the stores where a campaign is valid, with each store's limit usage.
 func (c *Client) BranchBudgets(ctx context.Context, campaign string) (*wire.List[wire.BranchBudget], error) {
 	return get[wire.List[wire.BranchBudget]](ctx, c, reading("campaigns", campaign, "branches"))
 }
 
-// DaySums says what was redeemed, sold and undone on a day, by branch and by till. date is as 2026-11-30; "" is today.
+// DaySums totals a day's redemptions, sales and reversals by store and register. date is
+// YYYY-MM-DD; "" means today.
 func (c *Client) DaySums(ctx context.Context, date string) (*wire.DaySums, error) {
 	return get[wire.DaySums](ctx, c, reading("day-sums").ask(onDate(date)))
 }
 
-// DaySumsCSV writes the same numbers to w. It has one attempt, like ExportCSV.
+// DaySumsCSV writes DaySums to w as CSV. It does not retry.
 func (c *Client) DaySumsCSV(ctx context.Context, date string, w io.Writer) error {
 	return c.receive(ctx, reading("day-sums.csv").ask(onDate(date)), w)
 }
 
-// TillDay is DaySums of today for the till of the key.
+// TillDay returns today's DaySums for the key's register.
 func (c *Client) TillDay(ctx context.Context) (*wire.DaySums, error) {
 	return get[wire.DaySums](ctx, c, reading("till", "day"))
 }

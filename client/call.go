@@ -19,7 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// call is one request as every attempt sends it.
+// call is a request, shared by all its attempts.
 type call struct {
 	fileName string
 	method   string
@@ -29,15 +29,14 @@ type call struct {
 	upload   *upload // instead of body
 
 	changes  bool
-	key      string // of a POST that changes something
+	key      string // idempotency key of a mutating POST
 	minimal  bool
 	branch   string
-	transfer bool // of any length: bounded by progress, not by time
+	transfer bool // limited by stall detection instead of a deadline
 	stale    *Stale
 }
 
-// reading and changing begin a call. The parts of a path are escaped and joined;
-// "/v1" stands before them.
+// reading builds a GET call. Path parts are escaped and joined under "/v1".
 func reading(parts ...string) *call { return &call{method: http.MethodGet, path: pathOf(parts)} }
 
 func changing(method string, opts []Option, parts ...string) *call {
@@ -62,8 +61,7 @@ func pathOf(parts []string) string {
 	return b.String()
 }
 
-// segment escapes one part of a path. Dots alone would be taken for a step in
-// the hierarchy by proxies.
+// segment escapes a path segment, including "." and "..", which proxies would resolve.
 func segment(s string) string {
 	if s == "." || s == ".." {
 		return strings.ReplaceAll(s, ".", "%2E")
@@ -81,14 +79,13 @@ func (q *call) json(v any) error {
 	return nil
 }
 
-// ask sets the query.
 func (q *call) ask(values url.Values) *call {
 	q.query = values
 	return q
 }
 
-// prepare gives a change its key. Only POSTs take one: a PUT sets and a DELETE
-// removes the same thing however often it is sent.
+// prepare ensures that a mutating POST has an idempotency key. PUT and DELETE are already
+// idempotent.
 func (q *call) prepare() error {
 	if q.method != http.MethodPost || !q.changes {
 		q.key = ""
@@ -106,8 +103,8 @@ func (q *call) prepare() error {
 // repeatable reports whether the body can be sent once more.
 func (q *call) repeatable() bool { return q.upload == nil || q.upload.seeker != nil }
 
-// satisfiedBy reports that a failure after an unknown attempt is what the call
-// wanted: what is to be deleted is gone.
+// satisfiedBy reports whether e means success after an unknown attempt: a DELETE that finds
+// nothing.
 func (q *call) satisfiedBy(e *Error) bool {
 	return q.method == http.MethodDelete && e.Answer.Key == wire.KeyNotFound
 }
@@ -141,7 +138,8 @@ func (c *Client) request(ctx context.Context, q *call) (*http.Request, error) {
 		r.Header.Set(wire.HeaderBranch, q.branch)
 	}
 	if reason, asks := ctx.Value(askKey{}).(string); asks && q.changes {
-		r.Header.Set(wire.HeaderAsk, url.PathEscape(cmp.Or(reason, " "))) // an empty header says nothing
+		// an empty header would be ignored
+		r.Header.Set(wire.HeaderAsk, url.PathEscape(cmp.Or(reason, " ")))
 	}
 	if q.minimal {
 		r.Header.Set("Prefer", "return=minimal")
@@ -149,8 +147,7 @@ func (c *Client) request(ctx context.Context, q *call) (*http.Request, error) {
 	return r, nil
 }
 
-// attempt sends the call once and reads the answer into into, which is nil, an
-// io.Writer for a download, or what encoding/json takes.
+// attempt sends the call once. into is nil, an io.Writer for a download, or a JSON destination.
 func (c *Client) attempt(ctx context.Context, q *call, into any) *Error {
 	ctx, alive, stop := watch(ctx, q.transfer)
 	defer stop()
@@ -165,8 +162,8 @@ func (c *Client) attempt(ctx context.Context, q *call, into any) *Error {
 		}
 		defer wait()
 	}
-	// net/http may send a request with an Idempotency-Key again by itself, when its connection
-	// breaks. The error is then that of the last time, and what went before may have been done.
+	// net/http may itself retry a request with an Idempotency-Key and report only the last error.
+	// Once connected, the request may have taken effect.
 	var connected atomic.Bool
 	r = r.WithContext(httptrace.WithClientTrace(r.Context(), &httptrace.ClientTrace{
 		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
@@ -215,15 +212,15 @@ func readAnswer(resp *http.Response, into any, alive func()) error {
 	return nil
 }
 
-// failure reads the body of an answer that is no success. A body that is not
-// ours comes from something in between, which may have passed the request on.
+// failure decodes an error response. An unrecognized body comes from a proxy, which may have
+// forwarded the request.
 func failure(q *call, resp *http.Response) *Error {
 	body, err := io.ReadAll(io.LimitReader(resp.Body, errorBytesMax))
 	e := &Error{RetryAfter: retryAfter(resp.Header.Get("Retry-After"))}
 	if err == nil && json.Unmarshal(body, &e.Answer) == nil && e.Answer.Key != "" && e.Answer.Outcome != "" {
 		e.Answer.Code = resp.StatusCode
 		if !q.changes {
-			e.Answer.Outcome = wire.NotDone // of a read nothing is left open
+			e.Answer.Outcome = wire.NotDone // a read has no unknown outcome
 		}
 		return e
 	}

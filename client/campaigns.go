@@ -26,8 +26,8 @@ func (c *Client) UpdateCampaign(ctx context.Context, nameOrID string, req *wire.
 	return send[wire.Campaign](ctx, c, changing(http.MethodPut, nil, "campaigns", nameOrID), req)
 }
 
-// DeleteCampaign deletes a campaign with its vouchers. Nothing of it can be
-// redeemed once this returned; a job removes the rest.
+// DeleteCampaign deletes a campaign and its vouchers. They are unredeemable on return, and a job
+// finishes the cleanup.
 func (c *Client) DeleteCampaign(ctx context.Context, nameOrID string) (*wire.Accepted, error) {
 	return send[wire.Accepted](ctx, c, changing(http.MethodDelete, nil, "campaigns", nameOrID), nil)
 }
@@ -48,25 +48,25 @@ func (c *Client) DisableCampaign(ctx context.Context, nameOrID string, opts ...O
 	return send[wire.Campaign](ctx, c, changing(http.MethodPost, opts, "campaigns", nameOrID, "disable"), nil)
 }
 
-// CampaignSummary counts what happened in a campaign.
+// CampaignSummary returns a campaign's totals.
 func (c *Client) CampaignSummary(ctx context.Context, nameOrID string) (*wire.CampaignSummary, error) {
 	return get[wire.CampaignSummary](ctx, c, reading("campaigns", nameOrID, "summary").ask(url.Values{"defaults": {wire.DefaultsScrip}}))
 }
 
-// CampaignLive shows a campaign as it goes, with the last minutes by second.
+// CampaignLive returns live campaign statistics, per second for the last few minutes.
 func (c *Client) CampaignLive(ctx context.Context, nameOrID string) (*wire.CampaignLive, error) {
 	return get[wire.CampaignLive](ctx, c, reading("campaigns", nameOrID, "live"))
 }
 
-// OverviewQuery asks for a page of the overview of campaigns. Empty fields filter nothing.
+// OverviewQuery selects a page of the campaign overview. Empty fields match everything.
 type OverviewQuery struct {
-	State         string // as wire.StateRunning
+	State         string // for example wire.StateRunning
 	CampaignType  string
 	Search        string // an id; a part of the name, the description or the category; a whole code
-	Limit, Number int    // of a page; its number, from 1
+	Limit, Number int    // page size and 1-based page number
 }
 
-// CampaignOverview says how campaigns are going: running ones first, and among them those that need somebody.
+// CampaignOverview summarizes campaigns: running ones first, led by those needing attention.
 func (c *Client) CampaignOverview(ctx context.Context, q OverviewQuery) (*wire.CampaignOverview, error) {
 	v := Page{Limit: q.Limit, Search: q.Search}.values()
 	if q.Number != 0 {
@@ -77,13 +77,13 @@ func (c *Client) CampaignOverview(ctx context.Context, q OverviewQuery) (*wire.C
 	return get[wire.CampaignOverview](ctx, c, reading("overview", "campaigns").ask(v))
 }
 
-// WeekOverview sums up this week beside the last one, until the same minute.
+// WeekOverview compares this week with the same period of the previous one.
 func (c *Client) WeekOverview(ctx context.Context) (*wire.WeekOverview, error) {
 	return get[wire.WeekOverview](ctx, c, reading("overview", "week"))
 }
 
-// CampaignReport sums up a campaign by day. From and to are days, as 2027-01-31; without them it has
-// the last thirty.
+// CampaignReport returns a campaign's daily totals. Dates are YYYY-MM-DD and default to the last 30
+// days.
 func (c *Client) CampaignReport(ctx context.Context, nameOrID, from, to string) (*wire.CampaignReport, error) {
 	days := url.Values{}
 	for name, day := range map[string]string{"from": from, "to": to} {
@@ -94,13 +94,13 @@ func (c *Client) CampaignReport(ctx context.Context, nameOrID, from, to string) 
 	return get[wire.CampaignReport](ctx, c, reading("campaigns", nameOrID, "report").ask(days))
 }
 
-// Preflight says what would come of a campaign before it starts, or of a change before it is made.
+// Preflight previews the effects of a campaign or a change to it.
 func (c *Client) Preflight(ctx context.Context, nameOrID string, req *wire.PreflightRequest) (*wire.Preflight, error) {
 	return send[wire.Preflight](ctx, c, asking(nil, "campaigns", nameOrID, "preflight"), req)
 }
 
-// AddVoucher adds one code to a campaign; an empty code draws one by the
-// campaign's code configuration. Options: Key.
+// AddVoucher adds a code to a campaign. An empty code is generated from the campaign's code
+// configuration. Options: Key.
 func (c *Client) AddVoucher(ctx context.Context, campaign, code string, req *wire.GenerateRequest, opts ...Option) (*wire.Voucher, error) {
 	parts := []string{"campaigns", campaign, "vouchers"}
 	if code != "" {
@@ -112,8 +112,8 @@ func (c *Client) AddVoucher(ctx context.Context, campaign, code string, req *wir
 	return send[wire.Voucher](ctx, c, changing(http.MethodPost, opts, parts...), req)
 }
 
-// Generate adds count codes to a campaign, two or more, by a job: Wait follows
-// it. A nil req takes everything from the campaign. Options: Key.
+// Generate starts a job that adds count codes, at least two, to a campaign; see Wait. A nil req
+// uses the campaign's settings. Options: Key.
 func (c *Client) Generate(ctx context.Context, campaign string, count int64, req *wire.GenerateRequest, opts ...Option) (*wire.Accepted, error) {
 	if count < 2 {
 		return nil, fmt.Errorf("client: generate %d codes: the minimum is two; use AddVoucher for a single code", count)

@@ -7,8 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// PutProduct changes the product with the id or the source id of the request, or creates one.
-// Options: Key.
+// PutProduct upserts a product by ID or source ID. Options: Key.
 func (c *Client) PutProduct(ctx context.Context, req *wire.ProductPut, opts ...Option) (*wire.Product, error) {
 	return send[wire.Product](ctx, c, changing(http.MethodPost, opts, "products"), req)
 }
@@ -33,8 +32,7 @@ func (c *Client) DeleteProduct(ctx context.Context, ref string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "products", ref), nil)
 }
 
-// PutSKU changes the SKU of a product with the id or the source id of the request, or creates
-// one. Options: Key.
+// PutSKU upserts a product's SKU by ID or source ID. Options: Key.
 func (c *Client) PutSKU(ctx context.Context, product string, req *wire.SKUPut, opts ...Option) (*wire.SKU, error) {
 	return send[wire.SKU](ctx, c, changing(http.MethodPost, opts, "products", product, "skus"), req)
 }
@@ -59,8 +57,7 @@ func (c *Client) DeleteSKU(ctx context.Context, product, ref string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "products", product, "skus", ref), nil)
 }
 
-// CreateProductCollection creates a collection of the products that the request lists, or of
-// those that meet its filter. Options: Key.
+// CreateProductCollection creates a static or filter-based product collection. Options: Key.
 func (c *Client) CreateProductCollection(ctx context.Context, req *wire.ProductCollectionCreate, opts ...Option) (*wire.ProductCollection, error) {
 	return send[wire.ProductCollection](ctx, c, changing(http.MethodPost, opts, "product-collections"), req)
 }
@@ -70,7 +67,7 @@ func (c *Client) ProductCollection(ctx context.Context, ref string) (*wire.Produ
 	return get[wire.ProductCollection](ctx, c, reading("product-collections", ref))
 }
 
-// UpdateProductCollection gives a collection another name, or another filter.
+// UpdateProductCollection changes a collection's name or filter.
 func (c *Client) UpdateProductCollection(ctx context.Context, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	return send[wire.ProductCollection](ctx, c, changing(http.MethodPut, nil, "product-collections", ref), req)
 }
@@ -90,8 +87,7 @@ func (c *Client) DeleteProductCollection(ctx context.Context, ref string) error 
 	return c.do(ctx, changing(http.MethodDelete, nil, "product-collections", ref), nil)
 }
 
-// CreateSegment creates a segment of the customers that the request lists, or of those who
-// meet its filter. Options: Key.
+// CreateSegment creates a static or filter-based customer segment. Options: Key.
 func (c *Client) CreateSegment(ctx context.Context, req *wire.SegmentCreate, opts ...Option) (*wire.Segment, error) {
 	return send[wire.Segment](ctx, c, changing(http.MethodPost, opts, "segments"), req)
 }
@@ -141,15 +137,15 @@ func (c *Client) DeleteCategory(ctx context.Context, ref string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "categories", ref), nil)
 }
 
-// managing begins a call of the management API, whose paths name the project of the key.
+// managing builds a management API call for a project's metadata schemas.
 func managing(method string, opts []Option, project string, parts ...string) *call {
 	q := changing(method, opts, append([]string{"projects", project, "metadata-schemas"}, parts...)...)
 	q.path, q.changes = "/management"+q.path, method != http.MethodGet
 	return q
 }
 
-// PutMetadataSchema changes the schema about the objects that the request names, or creates
-// it. project is the id of the project of the access key (Project). Options: Key.
+// PutMetadataSchema upserts a schema by object type. project is the ID of the API key's Project.
+// Options: Key.
 func (c *Client) PutMetadataSchema(ctx context.Context, project string, req *wire.MetadataSchemaPut, opts ...Option) (*wire.MetadataSchema, error) {
 	return send[wire.MetadataSchema](ctx, c, managing(http.MethodPost, opts, project), req)
 }
@@ -159,7 +155,7 @@ func (c *Client) UpdateMetadataSchema(ctx context.Context, project, id string, r
 	return send[wire.MetadataSchema](ctx, c, managing(http.MethodPut, nil, project, id), req)
 }
 
-// MetadataSchema reads the schema about some objects, such as "voucher".
+// MetadataSchema returns the schema for an object type, such as "voucher".
 func (c *Client) MetadataSchema(ctx context.Context, object string) (*wire.MetadataSchema, error) {
 	return get[wire.MetadataSchema](ctx, c, reading("metadata-schemas", object))
 }

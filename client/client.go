@@ -10,28 +10,26 @@ import (
 	"sync/atomic"
 )
 
-// Config says where the server is and who asks.
+// Config configures a Client.
 type Config struct {
-	// URL is the server's address, such as http://127.0.0.1:8080. A trailing
-	// slash or /v1 is accepted. Nodes of a cluster stand side by side with commas
-	// between them: where one does not answer, the next is asked with the same key.
+	// URL is the server's address, such as http://127.0.0.1:8080, optionally ending in / or /v1.
+	// For a cluster, separate addresses with commas; calls fail over with the same idempotency key.
 	URL string
-	// AppID and AppToken are a server key.
+	// AppID and AppToken are the API key.
 	AppID, AppToken string
-	// Retry bounds what is tried again; the zero value means DefaultRetry.
+	// Retry is the retry policy. The zero value means DefaultRetry.
 	Retry Retry
-	// HTTP carries the requests; nil means a client of this package's own that
-	// keeps connections open. A given one must not set Timeout, which would end
-	// event streams; calls have their own deadlines.
+	// HTTP sends the requests. Nil selects a client with connection pooling. Do not set its
+	// Timeout, which would cut off event streams; calls have their own deadlines.
 	HTTP *http.Client
-	// UserAgent names the program; empty means "scrip-go".
+	// UserAgent defaults to "scrip-go".
 	UserAgent string
 }
 
-// Client asks one server, or one cluster. Create it with New.
+// Client calls a Scrip server or cluster. Create one with New.
 type Client struct {
 	bases     []string      // without a trailing slash, without /v1
-	at        atomic.Uint32 // which of them is asked
+	at        atomic.Uint32 // current index into bases, modulo its length
 	appID     string
 	appToken  string
 	userAgent string
@@ -40,7 +38,7 @@ type Client struct {
 	chance    func(n int64) int64 // in [0, n), for the jitter
 }
 
-// New returns a client. It connects to nothing yet.
+// New returns a Client without connecting.
 func New(cfg Config) (*Client, error) {
 	var bases []string
 	for address := range strings.SplitSeq(cfg.URL, ",") {
@@ -72,14 +70,14 @@ func New(cfg Config) (*Client, error) {
 	return c, nil
 }
 
-// Close closes connections that are idle. Calls under way go on.
+// Close closes idle connections. In-flight calls continue.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
-// URL returns the server's address without /v1; of several, the one that is asked now.
+// URL returns the current node's address, without /v1.
 func (c *Client) URL() string { return c.bases[int(c.at.Load())%len(c.bases)] }
 
-// goOn asks another node from now on, unless another call has done so since. It returns whether
-// there is one.
+// goOn switches to the next node unless another call already has. It reports whether there is
+// another node.
 func (c *Client) goOn(from uint32) bool {
 	c.at.CompareAndSwap(from, from+1)
 	return len(c.bases) > 1
@@ -110,18 +108,17 @@ func newTransport() *http.Transport {
 		MaxIdleConnsPerHost: idleConnsMax,
 		IdleConnTimeout:     idleConnTimeout,
 		TLSHandshakeTimeout: connectTimeout,
-		DisableCompression:  true, // answers are small, and the time goes into the log
+		DisableCompression:  true, // responses are small, and log writes dominate latency
 	}
 }
 
-// Option changes one call.
+// Option configures one call.
 type Option func(*call)
 
-// Key sets the idempotency key of a change: 1 to 255 characters. The same key
-// with the same request gives the same outcome for at least 24 hours. Reads
-// ignore it.
+// Key sets a write's idempotency key, of 1 to 255 characters. The same key and request return the
+// same outcome for at least 24 hours. Reads ignore it.
 func Key(key string) Option { return func(q *call) { q.key = key } }
 
-// Minimal asks for answers with only ids, code, result, status, amounts and key,
-// where the server has such a form: redeem, validate, batch.
+// Minimal limits redeem, validate and batch responses to IDs, code, result, status, amounts and
+// key.
 func Minimal() Option { return func(q *call) { q.minimal = true } }

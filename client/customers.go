@@ -23,13 +23,13 @@ func (c *Client) UpdateCustomer(ctx context.Context, idOrSource string, req *wir
 	return send[wire.CustomerAnswer](ctx, c, changing(http.MethodPut, nil, "customers", idOrSource), req)
 }
 
-// DeleteCustomer deletes a customer; its profile cannot be read any more.
+// DeleteCustomer erases a customer, making their profile unreadable.
 func (c *Client) DeleteCustomer(ctx context.Context, idOrSource string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "customers", idOrSource), nil)
 }
 
-// MergeCustomers makes two customers one: the first stays, and the ids and names of the
-// other lead there. Options: Key.
+// MergeCustomers merges the customer from into idOrSource, to which all identifiers then resolve.
+// Options: Key.
 func (c *Client) MergeCustomers(ctx context.Context, idOrSource, from string, opts ...Option) (*wire.CustomerAnswer, error) {
 	return send[wire.CustomerAnswer](ctx, c, changing(http.MethodPost, opts, "customers", idOrSource, "merge"), &wire.CustomerMerge{From: from})
 }
@@ -39,8 +39,7 @@ func (c *Client) Customers(ctx context.Context, q CustomerQuery) (*wire.List[wir
 	return get[wire.List[wire.CustomerAnswer]](ctx, c, reading("customers").ask(q.values()))
 }
 
-// SetEarlierOrders says what a customer ordered before the shop moved here. Said again, it replaces
-// what was said before.
+// SetEarlierOrders sets or replaces a customer's pre-migration order totals.
 func (c *Client) SetEarlierOrders(ctx context.Context, idOrSource string, req *wire.EarlierOrders) (*wire.CustomerAnswer, error) {
 	return send[wire.CustomerAnswer](ctx, c, changing(http.MethodPut, nil, "customers", idOrSource, "earlier-orders"), req)
 }

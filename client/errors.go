@@ -10,30 +10,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Error is why a call gave no result. errors.As finds the *wire.Error inside it,
-// and errors.Is the cause, such as context.Canceled.
+// Error describes a failed call. It wraps a *wire.Error and any underlying cause, such as
+// context.Canceled.
 type Error struct {
-	// Answer is what the server said. When it said nothing readable, it is what
-	// follows from that: unavailable when nothing was sent or nothing would
-	// change, outcome_unknown otherwise.
+	// Answer is the server's error. Without a readable response it is unavailable for reads and
+	// unsent requests, and outcome_unknown otherwise.
 	Answer wire.Error
-	// IdempotencyKey is the key that every attempt carried; empty for a read.
-	// After an unknown outcome, ask again with it.
+	// IdempotencyKey is the key sent with every attempt, or empty for a read. Reuse it to retry an
+	// unknown outcome.
 	IdempotencyKey string
-	// RetryAfter is what the server asked to wait.
+	// RetryAfter is the delay requested by the server.
 	RetryAfter time.Duration
-	// Attempts is how often the request was tried.
+	// Attempts is the number of attempts made.
 	Attempts int
-	// Unsettled says that an attempt before the last one got no answer and may
-	// yet take effect, whatever Answer says of the last one.
+	// Unsettled means that an earlier attempt may still take effect, regardless of Answer.
 	Unsettled bool
 
 	cause  error
-	unsent bool // the call was over before this attempt left
-	final  bool // this node gives the same answer to every attempt
+	unsent bool // this attempt was never sent
+	final  bool // retrying this node cannot help
 }
 
-// Error gives the answer and its cause.
+// Error formats the server's error and its cause.
 func (e *Error) Error() string {
 	var b strings.Builder
 	b.WriteString(e.Answer.Error())
@@ -50,7 +48,7 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// Unwrap gives errors.Is and errors.As the answer and the cause.
+// Unwrap returns Answer and the cause, if any.
 func (e *Error) Unwrap() []error {
 	if e.cause == nil {
 		return []error{&e.Answer}
@@ -58,8 +56,7 @@ func (e *Error) Unwrap() []error {
 	return []error{&e.Answer, e.cause}
 }
 
-// IsUnknown reports that a change may or may not have happened. Ask again with
-// the same key; KeyOf has it.
+// IsUnknown reports whether a write's outcome is unknown. Retry with the key from KeyOf.
 func IsUnknown(err error) bool {
 	var e *Error
 	if errors.As(err, &e) && e.Unsettled {
@@ -69,33 +66,29 @@ func IsUnknown(err error) bool {
 	return ok && w.Outcome == wire.Unknown
 }
 
-// IsRefusal reports a decision against the request by the state of things: the
-// code is used up, expired, unknown. Asking again unchanged gives the same
-// answer until the state changes.
+// IsRefusal reports whether err is a decline, such as an exhausted, expired or unknown code.
+// Retrying cannot help until the state changes.
 func IsRefusal(err error) bool { return !IsUnknown(err) && family(err) == wire.FamilyRefusal }
 
-// IsNotFound reports that what the request names does not exist.
+// IsNotFound reports whether the requested resource does not exist.
 func IsNotFound(err error) bool {
 	w, ok := answer(err)
 	return ok && !IsUnknown(err) && w.Code == 404
 }
 
-// IsDenied reports that the server key is missing, wrong or not allowed to do
-// this.
+// IsDenied reports whether the API key is missing, invalid or lacks permission.
 func IsDenied(err error) bool {
 	w, ok := answer(err)
 	return ok && !IsUnknown(err) && (w.Code == 401 || w.Code == 403)
 }
 
-// IsUnavailable reports that nothing was done and that the same request may
-// succeed later.
+// IsUnavailable reports whether the request had no effect and may succeed later.
 func IsUnavailable(err error) bool {
 	f := family(err)
 	return !IsUnknown(err) && (f == wire.FamilyRetry || f == wire.FamilyUnknown)
 }
 
-// Is reports whether the server answered with one of the keys, such as
-// wire.KeyQuantityExceeded.
+// Is reports whether err has one of the error keys, such as wire.KeyQuantityExceeded.
 func Is(err error, keys ...string) bool {
 	w, ok := answer(err)
 	if !ok {
@@ -118,16 +111,14 @@ func KeyOf(err error) string {
 	return ""
 }
 
-// answer finds the server's words in err, also in a *wire.Error alone, as the
-// results of a batch and of a validation carry it.
+// answer also accepts a bare *wire.Error, as found in batch and validation results.
 func answer(err error) (*wire.Error, bool) {
 	var w *wire.Error
 	ok := errors.As(err, &w)
 	return w, ok && w != nil
 }
 
-// family goes by the key. A key that this version of the client does not know is
-// judged by its status, and by the outcome that every failure states.
+// family classifies err by key, falling back to outcome and status for unknown keys.
 func family(err error) wire.Family {
 	w, ok := answer(err)
 	if !ok {
@@ -147,9 +138,8 @@ func family(err error) wire.Family {
 	return wire.FamilyRequest
 }
 
-// silence is the error of an attempt that got no readable answer. A connection
-// that was never made has carried nothing. Everything later may have reached the
-// server, so a change is unknown then.
+// silence classifies an attempt without a readable response. A write is unknown unless no
+// connection was made.
 func silence(q *call, err error) *Error {
 	if !neverConnected(err) {
 		return unanswered(q, err)

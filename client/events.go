@@ -15,15 +15,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// EventQuery asks for events. The zero value asks Events for the oldest, and
-// Follow for what happens from now on.
+// EventQuery selects events. With the zero value, Events starts at the oldest event and Follow at
+// the present.
 type EventQuery struct {
 	Limit  int    // 1 to 100; 0 means the server's default
-	Cursor string // Event.Cursor or NextCursor: what comes after it
-	// Beginning makes Follow deliver all events first, the oldest before; not
-	// with a Cursor.
+	Cursor string // start after this Event.Cursor or NextCursor
+	// Beginning makes Follow start at the oldest event. It cannot be combined with Cursor.
 	Beginning bool
-	// Tests makes Follow deliver test events, too. Nothing has happened: their field Test says so.
+	// Tests makes Follow include test events, which have Test set.
 	Tests bool
 }
 
@@ -31,7 +30,8 @@ func (q EventQuery) values() url.Values {
 	return Page{Limit: q.Limit, Cursor: q.Cursor}.values()
 }
 
-// SendTestEvent sends an example of a type to streams with Tests, and to the webhooks and queues that the request names.
+// SendTestEvent sends a sample event to streams with Tests set, and to the requested webhooks and
+// queues.
 func (c *Client) SendTestEvent(ctx context.Context, req *wire.TestEventSend, opts ...Option) (*wire.TestEventSent, error) {
 	return send[wire.TestEventSent](ctx, c, changing(http.MethodPost, opts, "events", "test"), req)
 }
@@ -41,12 +41,12 @@ func (c *Client) Events(ctx context.Context, q EventQuery) (*wire.List[wire.Even
 	return get[wire.List[wire.Event]](ctx, c, reading("events").ask(q.values()))
 }
 
-// Follow calls deliver with each event as it happens: after the cursor of q, or
-// from the beginning, or from now on, which is when the server first answers. It reconnects as long as it takes and resumes
-// after the last event delivered, so each is delivered at least once (C5); Limit
-// is not used. It returns when ctx ends (with ctx's error), when deliver returns
-// an error (with that), or when the server answers that it will not: wrong key,
-// unknown cursor.
+// Follow streams events to deliver, starting at q's position or, by default, when the server first
+// responds. It reconnects indefinitely and delivers each event at least once (C5). Limit is
+// ignored.
+//
+// It returns the error from ctx or deliver, or a permanent server error such as an invalid key or
+// cursor.
 func (c *Client) Follow(ctx context.Context, q EventQuery, deliver func(wire.Event) error) error {
 	cursor := q.Cursor
 	if q.Beginning && cursor != "" {
@@ -77,13 +77,13 @@ func (c *Client) Follow(ctx context.Context, q EventQuery, deliver func(wire.Eve
 	}
 }
 
-// deliverError carries the caller's own error past the reading of the stream.
+// deliverError distinguishes the callback's error from stream errors.
 type deliverError struct{ err error }
 
 func (e *deliverError) Error() string { return e.err.Error() }
 
-// stream reads one connection until it ends, moving cursor along. The server ends
-// streams now and then: a nil error is as good as a broken connection.
+// stream reads one connection and advances cursor. The server closes streams periodically, so
+// reconnect after a nil error too.
 func (c *Client) stream(ctx context.Context, query EventQuery, cursor *string, deliver func(wire.Event) error) error {
 	ctx, alive, stop := watch(ctx, true)
 	defer stop()
@@ -112,7 +112,7 @@ func (c *Client) stream(ctx context.Context, query EventQuery, cursor *string, d
 		return failure(q, resp)
 	}
 	return readEvents(&progress{in: resp.Body, alive: alive}, func(id string, data []byte) error {
-		if len(data) == 0 { // where the stream stands, before anything has happened
+		if len(data) == 0 { // position marker without an event
 			*cursor = cmp.Or(id, *cursor)
 			return nil
 		}
@@ -128,9 +128,8 @@ func (c *Client) stream(ctx context.Context, query EventQuery, cursor *string, d
 	})
 }
 
-// readEvents reads server-sent events (WHATWG HTML, section 9.2) and dispatches
-// each at its empty line, also one without data, which only sets the id; one that the connection cut off is dropped, and comes
-// again after the reconnect. Comments and fields that we do not use are ignored.
+// readEvents parses server-sent events (WHATWG HTML, section 9.2), including ID-only ones. It drops
+// a truncated event, which is resent after reconnecting, and ignores comments and unknown fields.
 func readEvents(in io.Reader, dispatch func(id string, data []byte) error) error {
 	lines := bufio.NewScanner(in)
 	lines.Buffer(make([]byte, 0, 4096), eventLineBytesMax)
@@ -167,7 +166,7 @@ func readEvents(in io.Reader, dispatch func(id string, data []byte) error) error
 	return nil // however the connection ended, the next one resumes
 }
 
-// wholeLines is bufio.ScanLines without what the end of the input cut off.
+// wholeLines is like bufio.ScanLines but drops an unterminated last line.
 func wholeLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
 	if bytes.IndexByte(data, '\n') < 0 {
 		if atEOF {

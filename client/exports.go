@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CreateExport starts the writing of a file. WaitExport waits for it. Options: Key.
+// CreateExport starts an export; see WaitExport. Options: Key.
 func (c *Client) CreateExport(ctx context.Context, req *wire.ExportCreate, opts ...Option) (*wire.Export, error) {
 	return send[wire.Export](ctx, c, changing(http.MethodPost, opts, "exports"), req)
 }
@@ -35,13 +35,12 @@ func (c *Client) Exports(ctx context.Context, p Page) (*wire.List[wire.Export], 
 	return get[wire.List[wire.Export]](ctx, c, reading("exports").ask(p.values()))
 }
 
-// DeleteExport ends an export, and removes its file.
+// DeleteExport cancels an export and removes its file.
 func (c *Client) DeleteExport(ctx context.Context, id string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "exports", id), nil)
 }
 
-// WaitExport returns an export when its file is there. It waits as long as ctx allows, through
-// restarts of the server.
+// WaitExport polls until an export finishes or ctx is done, tolerating server restarts.
 func (c *Client) WaitExport(ctx context.Context, id string) (*wire.Export, error) {
 	for pause := jobPollMin; ; pause = longer(pause) {
 		x, err := c.Export(ctx, id)
@@ -59,7 +58,7 @@ func (c *Client) WaitExport(ctx context.Context, id string) (*wire.Export, error
 	}
 }
 
-// Download writes the file of a finished export to w. An error may leave a part of it.
+// Download writes a finished export to w. On error, w may hold partial data.
 func (c *Client) Download(ctx context.Context, x *wire.Export, w io.Writer) error {
 	if x.Result == nil {
 		return fmt.Errorf("export %s has no file: its status is %s", x.ID, x.Status)

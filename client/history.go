@@ -15,7 +15,7 @@ func (c *Client) ImportHistory(ctx context.Context, file io.Reader, how wire.Imp
 	return get[wire.Accepted](ctx, c, historyCall(file, how, opts))
 }
 
-// TryHistory says what would come of such a file, and changes nothing.
+// TryHistory is a dry run of ImportHistory.
 func (c *Client) TryHistory(ctx context.Context, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
 	q := historyCall(file, how, nil)
 	q.query.Set("dry", "true")

@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportList is ImportCustomersCSV and its like with answers to the questions about the file, as wire.ImportHints has them. list is
-// customers, products or skus. Options: Key.
+// ImportList imports a CSV file, with answers to import questions as in wire.ImportHints. list is
+// "customers", "products" or "skus". Options: Key.
 func (c *Client) ImportList(ctx context.Context, list string, file io.Reader, answers string, opts ...Option) (*wire.Accepted, error) {
 	return c.ImportListWith(ctx, list, file, wire.ImportHints{Answers: answers}, opts...)
 }
@@ -20,7 +20,7 @@ func (c *Client) ImportListWith(ctx context.Context, list string, file io.Reader
 	return get[wire.Accepted](ctx, c, listCall(list, file, how, opts))
 }
 
-// TryList says what would come of ImportList, and which questions are open. It changes nothing.
+// TryList is a dry run of ImportList that also reports open questions.
 func (c *Client) TryList(ctx context.Context, list string, file io.Reader, answers string) (*wire.ImportReport, error) {
 	return c.TryListWith(ctx, list, file, wire.ImportHints{Answers: answers})
 }
@@ -44,12 +44,12 @@ func listCall(list string, file io.Reader, how wire.ImportHints, opts []Option) 
 	return q
 }
 
-// ImportAnswers lists what the project remembers of the answers about its lists.
+// ImportAnswers lists the project's saved answers to import questions.
 func (c *Client) ImportAnswers(ctx context.Context, p Page) (*wire.List[wire.ImportAnswer], error) {
 	return get[wire.List[wire.ImportAnswer]](ctx, c, reading("import-answers").ask(p.values()))
 }
 
-// DeleteImportAnswer forgets an answer: the next list with that column is asked again.
+// DeleteImportAnswer deletes a saved answer, so the next import with that column prompts again.
 func (c *Client) DeleteImportAnswer(ctx context.Context, id string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "import-answers", id), nil)
 }

@@ -13,11 +13,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// JobFailedError is a job that ended without doing its work. Action.Result counts
-// what it did before the end: that stays done.
+// JobFailedError reports a failed job. Action.Result counts its completed work, which is not rolled
+// back.
 type JobFailedError struct{ Action *wire.AsyncAction }
 
-// Error gives the job's own message.
+// Error returns the job's failure message.
 func (e *JobFailedError) Error() string {
 	message := "no reason given"
 	if r := e.Action.Result; r != nil && r.Message != "" {
@@ -31,14 +31,14 @@ func (c *Client) AsyncAction(ctx context.Context, id string) (*wire.AsyncAction,
 	return get[wire.AsyncAction](ctx, c, reading("async-actions", id))
 }
 
-// UndoJob deletes the codes that an import or a generation made, by a job of its own. Those that
-// somebody has used stay, and are its failed rows. Options: Key.
+// UndoJob starts a job that deletes imported or generated codes. Used codes are kept and reported
+// as failed rows. Options: Key.
 func (c *Client) UndoJob(ctx context.Context, id string, opts ...Option) (*wire.Accepted, error) {
 	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "async-actions", id, "undo"), nil)
 }
 
-// CancelJob ends a job before it has done all. What it has done stays done, and its list of rejects
-// has the rest. Wait returns when it is over. Options: Key.
+// CancelJob stops a job asynchronously; see Wait. Completed work remains, and unprocessed rows
+// become rejects. Options: Key.
 func (c *Client) CancelJob(ctx context.Context, id string, opts ...Option) (*wire.AsyncAction, error) {
 	return send[wire.AsyncAction](ctx, c, changing(http.MethodPost, opts, "async-actions", id, "cancel"), nil)
 }
@@ -48,10 +48,9 @@ func (c *Client) AsyncActions(ctx context.Context, p Page) (*wire.List[wire.Asyn
 	return get[wire.List[wire.AsyncAction]](ctx, c, reading("async-actions").ask(p.values()))
 }
 
-// Wait returns a job when it is over, and calls seen, which may be nil, with each
-// state that it looks at. A job that failed is a *JobFailedError beside the
-// action. Rows that could not be done are in Result and are no error. It waits as
-// long as ctx allows, through restarts of the server: the job goes on by itself.
+// Wait polls until a job finishes or ctx is done, tolerating server restarts. If seen is non-nil,
+// it receives each polled state. A failed job is returned with a *JobFailedError. Rejected rows
+// appear in Result and are not an error.
 func (c *Client) Wait(ctx context.Context, id string, seen func(*wire.AsyncAction)) (*wire.AsyncAction, error) {
 	for pause := jobPollMin; ; pause = longer(pause) {
 		action, err := c.AsyncAction(ctx, id)
@@ -75,36 +74,34 @@ func (c *Client) Wait(ctx context.Context, id string, seen func(*wire.AsyncActio
 	}
 }
 
-// ImportCSV uploads a CSV file of codes and returns the job that creates them,
-// once the file is on the server's disk. An empty campaign creates standalone
-// vouchers. The file is streamed. When it is an io.Seeker it is tried again after
-// a failure, from where it stood; otherwise the call has one attempt. The same
-// Key for the same file and campaign continues the same job. Options: Key.
+// ImportCSV streams a CSV file of codes and returns the import job once the file is durable. An
+// empty campaign creates standalone vouchers. It retries only if file is an io.Seeker, from its
+// initial offset. The same Key, file and campaign resume the same job. Options: Key.
 func (c *Client) ImportCSV(ctx context.Context, campaign string, file io.Reader, opts ...Option) (*wire.Accepted, error) {
 	q := changing(http.MethodPost, opts, importPath(campaign, "importCSV")...)
 	q.upload, q.transfer = newUpload("codes.csv", file), true
 	return get[wire.Accepted](ctx, c, q)
 }
 
-// ImportFile is ImportCSV for a file of any kind that the server reads, also a workbook or a list in
-// JSON, and says of it what the file does not tell. With an empty campaign the codes go to the campaigns
-// that the file names, which are made where they are missing. Options: Key.
+// ImportFile is ImportCSV with hints, for any supported format, including workbooks and JSON. If
+// campaign is empty, codes join the campaigns named in the file, which are created as needed.
+// Options: Key.
 func (c *Client) ImportFile(ctx context.Context, campaign string, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
 	return get[wire.Accepted](ctx, c, importCall(campaign, file, how, opts))
 }
 
-// FileName says what the file of ImportFile or ImportInto is called. The list of jobs shows it.
+// FileName sets the file name shown in the job list for ImportFile or ImportInto.
 func FileName(name string) Option { return func(q *call) { q.fileName = name } }
 
-// TryImport says how the server understands a file and what would come of it. It creates nothing.
+// TryImport is a dry run of ImportFile that reports how the server interprets the file.
 func (c *Client) TryImport(ctx context.Context, campaign string, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
 	q := importCall(campaign, file, how, nil)
 	q.query.Set("dry", "true")
 	return get[wire.ImportReport](ctx, c, q)
 }
 
-// ImportInto is ImportFile for a campaign that is made with the first code, unless there is one of its
-// name. Options: Key.
+// ImportInto is like ImportFile, but creates the campaign with the first code unless its name
+// exists. Options: Key.
 func (c *Client) ImportInto(ctx context.Context, create *wire.CampaignCreate, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
 	q := importCall("", file, how, opts)
 	if err := q.upload.into(create); err != nil {
@@ -145,8 +142,8 @@ func importCall(campaign string, file io.Reader, how wire.ImportHints, opts []Op
 	return q
 }
 
-// ImportVouchers creates vouchers from a list in memory, by a job. An empty
-// campaign creates standalone vouchers. Options: Key.
+// ImportVouchers starts a job that creates the given vouchers. An empty campaign makes them
+// standalone. Options: Key.
 func (c *Client) ImportVouchers(ctx context.Context, campaign string, vouchers []wire.VoucherImport, opts ...Option) (*wire.Accepted, error) {
 	q := changing(http.MethodPost, opts, importPath(campaign, "import")...)
 	return send[wire.Accepted](ctx, c, q, vouchers)
@@ -159,9 +156,9 @@ func importPath(campaign, form string) []string {
 	return []string{"campaigns", campaign, form}
 }
 
-// ExportCSV writes all codes of a campaign, or with "" of the project, to w as they come, in the columns that
-// ImportCSV reads. It has one attempt, because w may have been written to. A nil
-// error means that w has the whole list.
+// ExportCSV streams a campaign's codes, or the project's if campaign is "", in the format of
+// ImportCSV. It does not retry, because w may hold partial data. A nil error means that the export
+// is complete.
 func (c *Client) ExportCSV(ctx context.Context, campaign string, w io.Writer) error {
 	if campaign == "" {
 		return c.download(ctx, w, "codes.csv")
@@ -169,8 +166,8 @@ func (c *Client) ExportCSV(ctx context.Context, campaign string, w io.Writer) er
 	return c.download(ctx, w, "campaigns", campaign, "codes.csv")
 }
 
-// RejectsCSV writes every row that a job did not carry out to w as they come: row,
-// code, reason (an error key) and details. It has one attempt, like ExportCSV.
+// RejectsCSV streams a job's rejected rows: row, code, reason (an error key) and details. It does
+// not retry.
 func (c *Client) RejectsCSV(ctx context.Context, job string, w io.Writer) error {
 	return c.download(ctx, w, "async-actions", job, "rejects.csv")
 }

@@ -9,14 +9,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OwedCardsQuery asks for the gift cards that had money at an instant.
+// OwedCardsQuery selects gift cards with a balance at a given time.
 type OwedCardsQuery struct {
 	Campaign string    // name or id; empty is the whole project
-	To       wire.Time // of which nothing is in the answer; without it, now
-	// Cursor and Limit are for a page.
+	To       wire.Time // exclusive; defaults to now
+	// Cursor and Limit select a page.
 	Cursor string
 	Limit  int
-	// ForSpreadsheet is for a file: no spreadsheet runs or changes its texts.
+	// ForSpreadsheet escapes CSV values so that spreadsheets neither evaluate nor reformat them.
 	ForSpreadsheet bool
 }
 
@@ -27,7 +27,7 @@ func (q *OwedCardsQuery) values() url.Values {
 	return v
 }
 
-// OwedCards lists the gift cards that had money at an instant, the newest first.
+// OwedCards lists gift cards with a balance at a given time, newest first.
 func (c *Client) OwedCards(ctx context.Context, q OwedCardsQuery) (*wire.OwedCards, error) {
 	v := q.values()
 	if set(v, "cursor", q.Cursor); q.Limit != 0 {
@@ -36,7 +36,8 @@ func (c *Client) OwedCards(ctx context.Context, q OwedCardsQuery) (*wire.OwedCar
 	return get[wire.OwedCards](ctx, c, reading("liability", "cards").ask(v))
 }
 
-// OwedCardsCSV writes all of these cards to w as they come. They sum up to the closing of Liability. It has one attempt, like ExportCSV.
+// OwedCardsCSV streams all of OwedCards to w. Their total equals the closing balance of Liability.
+// It does not retry.
 func (c *Client) OwedCardsCSV(ctx context.Context, q OwedCardsQuery, w io.Writer) error {
 	v := q.values()
 	if q.ForSpreadsheet {
@@ -45,7 +46,8 @@ func (c *Client) OwedCardsCSV(ctx context.Context, q OwedCardsQuery, w io.Writer
 	return c.receive(ctx, reading("liability", "cards.csv").ask(v), w)
 }
 
-// DiscountCosts says what discounts have cost by campaign. from and to are the first day and the last, as 2027-01-31; without them, the last 30.
+// DiscountCosts reports discount costs by campaign. Dates are inclusive, as YYYY-MM-DD, and default
+// to the last 30 days.
 func (c *Client) DiscountCosts(ctx context.Context, from, to string) (*wire.DiscountCosts, error) {
 	v := url.Values{}
 	set(v, "from", from)
@@ -53,7 +55,7 @@ func (c *Client) DiscountCosts(ctx context.Context, from, to string) (*wire.Disc
 	return get[wire.DiscountCosts](ctx, c, reading("discount-costs").ask(v))
 }
 
-// OrderChanges lists when a redeemed order was changed or goods of it came back, and what was due for that.
+// OrderChanges lists a redeemed order's edits and returns with the amounts due.
 func (c *Client) OrderChanges(ctx context.Context, order string) (*wire.List[wire.OrderChanged], error) {
 	return get[wire.List[wire.OrderChanged]](ctx, c, reading("orders", order, "changes"))
 }

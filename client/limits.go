@@ -2,45 +2,39 @@ package client
 
 import "time"
 
-// The bounds of a call (P10) that are not in Retry.
+// Fixed limits (P10). See also Retry.
 const (
-	// answerBytesMax bounds an answer in memory. The largest legitimate one is a
-	// batch of 1,000 redemptions, each with an order of some lines: 32 KiB each.
+	// answerBytesMax fits the largest valid response: a batch of 1,000 redemptions at 32 KiB each.
 	answerBytesMax = 32 << 20
 
-	// errorBytesMax bounds the body of a failure. Ours have a few hundred bytes; a
-	// proxy's page is cut off.
+	// errorBytesMax truncates proxy error pages. Scrip's errors are a few hundred bytes.
 	errorBytesMax = 64 << 10
 
-	// detailBytesMax is how much of a body that is not ours goes into an error.
+	// detailBytesMax limits how much of an unrecognized body an error quotes.
 	detailBytesMax = 200
 
 	// eventLineBytesMax is the longest line of an event stream. An event has a few
 	// hundred bytes.
 	eventLineBytesMax = 256 << 10
 
-	// stallAfter ends a transfer in which nothing moved. The server sends a
-	// heartbeat every 15 s on an idle event stream, so this is three in a row lost.
+	// stallAfter aborts an idle transfer. It allows for three missed 15 s event stream heartbeats.
 	stallAfter = 50 * time.Second
 
-	// connectTimeout is for one TCP connection; within a data centre it takes
-	// milliseconds, and a second attempt is worth more than patience.
+	// connectTimeout is short because connecting takes milliseconds, and retrying beats waiting.
 	connectTimeout = 5 * time.Second
 
-	// idleConnTimeout is below the server's 75 s, so that the client closes first
-	// and a request does not meet a connection that is going away.
+	// idleConnTimeout is below the server's 75 s, so that requests do not race with a server-side
+	// close.
 	idleConnTimeout = 60 * time.Second
 
-	// idleConnsMax keeps as many connections as a busy program has requests under
-	// way; net/http's default of two per host would open one for each request.
+	// idleConnsMax matches a busy client's concurrency. net/http's default of two per host would
+	// churn connections.
 	idleConnsMax = 256
 
-	// jobPollMin and jobPollMax are the first and the longest wait between two
-	// looks at a job: small jobs end within the first, long ones are not asked
-	// more often than a person looks.
+	// jobPollMin and jobPollMax bound the polling interval. Small jobs finish within the minimum.
 	jobPollMin = 50 * time.Millisecond
 	jobPollMax = 2 * time.Second
 )
 
-// longer is the next wait between two looks. Nobody waits for much longer than the job takes.
+// longer grows slowly, keeping the added latency small relative to the job.
 func longer(pause time.Duration) time.Duration { return min(pause*9/8, jobPollMax) }

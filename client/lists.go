@@ -8,17 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Page asks for a part of a list. The zero value asks for the first ten elements
-// in the list's own order.
+// Page selects a page of a list. The zero value selects the first ten elements in default order.
 type Page struct {
 	Limit  int    // 1 to 100; 0 means the server's default, 10
 	Cursor string // NextCursor of the page before
-	// Order is the field to sort by, with "-" before it for the newest first.
+	// Order is the sort field. Prefix it with "-" for descending order.
 	Order string
 	// Filters are conditions on the fields of the elements, in JSON as docs/reference/api.md has them:
 	// {"metadata.color": {"conditions": {"$is": ["red"]}}}.
 	Filters string
-	// Search is a text that the elements have somewhere: in a code, a name, an address, …
+	// Search matches text in fields such as code, name and address.
 	Search string
 }
 
@@ -34,7 +33,7 @@ func (p Page) values() url.Values {
 	return v
 }
 
-// RedemptionQuery filters redemptions. Empty fields filter nothing.
+// RedemptionQuery filters redemptions. Empty fields match everything.
 type RedemptionQuery struct {
 	Page
 	Result   string // wire.ResultSuccess or wire.ResultFailure
@@ -61,16 +60,16 @@ func (q RedemptionQuery) values() url.Values {
 	return between(v, q.After, q.Before)
 }
 
-// VoucherQuery filters vouchers. Empty fields filter nothing.
+// VoucherQuery filters vouchers. Empty fields match everything.
 type VoucherQuery struct {
 	Page
 	Campaign string // name or id
-	Holder   string // id or source id of the customer who holds it
+	Holder   string // the owner's ID or source ID
 	Category string
 	Code     string
 	// After and Before bound the creation: After inclusive, Before not.
 	After, Before wire.Time
-	// ReadOut is a whole code, whatever its blanks, dashes and capitals.
+	// ReadOut matches a whole code, ignoring spaces, dashes and case.
 	ReadOut string
 }
 
@@ -87,7 +86,7 @@ func (q VoucherQuery) values() url.Values {
 // CampaignQuery filters campaigns.
 type CampaignQuery struct {
 	Page
-	CampaignType string // one of the constants of package wire, as wire.CampaignGiftVouchers
+	CampaignType string // for example wire.CampaignGiftVouchers
 }
 
 func (q CampaignQuery) values() url.Values {
@@ -96,7 +95,7 @@ func (q CampaignQuery) values() url.Values {
 	return v
 }
 
-// CustomerQuery filters customers. Empty fields filter nothing.
+// CustomerQuery filters customers. Empty fields match everything.
 type CustomerQuery struct {
 	Page
 	Email, Name, City string
@@ -124,12 +123,11 @@ func between(v url.Values, after, before wire.Time) url.Values {
 	return v
 }
 
-// Each goes through a list page by page, from p on. read is one of the listing
-// methods, closed over its query. It ends after the first error, and holds one
-// page at a time.
+// Each iterates over a list from p, calling read for one page at a time. It stops after the first
+// error.
 //
 //	for v, err := range client.Each(client.Page{Limit: 100}, func(p client.Page) (*wire.List[wire.Voucher], error) {
-//		return c.Vouchers(ctx, client.VoucherQuery{Page: p, Campaign: "summer"})
+//	    return c.Vouchers(ctx, client.VoucherQuery{Page: p, Campaign: "summer"})
 //	}) { ... }
 func Each[T any](p Page, read func(Page) (*wire.List[T], error)) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {

@@ -35,7 +35,7 @@ func (c *Client) DeleteLoyaltyProgram(ctx context.Context, nameOrID string) (*wi
 	return send[wire.Accepted](ctx, c, changing(http.MethodDelete, nil, "loyalties", nameOrID), nil)
 }
 
-// ProgramTransactions lists the ledgers of all cards of a program as one.
+// ProgramTransactions lists the combined ledger of a program's cards.
 func (c *Client) ProgramTransactions(ctx context.Context, program string, p Page) (*wire.List[wire.Transaction], error) {
 	return get[wire.List[wire.Transaction]](ctx, c, reading("loyalties", program, "transactions").ask(p.values()))
 }
@@ -45,12 +45,11 @@ func (c *Client) Members(ctx context.Context, program string, p Page) (*wire.Lis
 	return get[wire.List[wire.Voucher]](ctx, c, reading("loyalties", program, "members").ask(p.values()))
 }
 
-// AddMember gives a customer a card of a program. Options: Key.
+// AddMember assigns a loyalty card to a customer. Options: Key.
 func (c *Client) AddMember(ctx context.Context, program string, req *wire.PublicationCreate, opts ...Option) (*wire.Voucher, error) {
 	return send[wire.Voucher](ctx, c, changing(http.MethodPost, opts, "loyalties", program, "members"), req)
 }
 
-// member is the path of a card with what follows it.
 func member(program, codeOrID string, rest ...string) []string {
 	path := []string{"loyalties"}
 	if program != "" {
@@ -64,7 +63,7 @@ func (c *Client) Member(ctx context.Context, program, codeOrID string) (*wire.Vo
 	return get[wire.Voucher](ctx, c, reading(member(program, codeOrID)...))
 }
 
-// ChangePoints adds points to a card, or takes some off when Points is negative. Options: Key.
+// ChangePoints credits a card, or debits it if Points is negative. Options: Key.
 func (c *Client) ChangePoints(ctx context.Context, program, codeOrID string, req *wire.PointsChange, opts ...Option) (*wire.PointsChanged, error) {
 	return send[wire.PointsChanged](ctx, c, changing(http.MethodPost, opts, member(program, codeOrID, "balance")...), req)
 }
@@ -89,18 +88,17 @@ func (c *Client) ExportPoints(ctx context.Context, program, codeOrID string, req
 	return send[wire.Export](ctx, c, changing(http.MethodPost, opts, append(path, "transactions", "export")...), req)
 }
 
-// PointsExpiration lists when the points of a card end, what ends first first.
+// PointsExpiration lists a card's point expirations, earliest first.
 func (c *Client) PointsExpiration(ctx context.Context, program, codeOrID string, p Page) (*wire.List[wire.PointsBucket], error) {
 	return get[wire.List[wire.PointsBucket]](ctx, c, reading(member(program, codeOrID, "points-expiration")...).ask(p.values()))
 }
 
-// ExportPointsExpiration exports when the points of all cards of a program end, or have ended.
-// Options: Key.
+// ExportPointsExpiration exports a program's past and future point expirations. Options: Key.
 func (c *Client) ExportPointsExpiration(ctx context.Context, program string, req *wire.ExportCreate, opts ...Option) (*wire.Export, error) {
 	return send[wire.Export](ctx, c, changing(http.MethodPost, opts, "loyalties", program, "points-expiration", "export"), req)
 }
 
-// PendingPoints lists what is to come to a card, or with codeOrID "" to all cards of a program.
+// PendingPoints lists a card's pending points, or the whole program's if codeOrID is "".
 func (c *Client) PendingPoints(ctx context.Context, program, codeOrID string, p Page) (*wire.List[wire.PendingPoints], error) {
 	path := []string{"loyalties", program, "pending-points"}
 	if codeOrID != "" {
@@ -109,17 +107,17 @@ func (c *Client) PendingPoints(ctx context.Context, program, codeOrID string, p 
 	return get[wire.List[wire.PendingPoints]](ctx, c, reading(path...).ask(p.values()))
 }
 
-// ActivatePendingPoints has pending points come now. Options: Key.
+// ActivatePendingPoints credits pending points immediately. Options: Key.
 func (c *Client) ActivatePendingPoints(ctx context.Context, codeOrID, id string, opts ...Option) (*wire.PointsChanged, error) {
 	return send[wire.PointsChanged](ctx, c, changing(http.MethodPost, opts, member("", codeOrID, "pending-points", id, "activate")...), nil)
 }
 
-// CancelPendingPoints ends pending points. Options: Key.
+// CancelPendingPoints cancels pending points. Options: Key.
 func (c *Client) CancelPendingPoints(ctx context.Context, codeOrID, id string, opts ...Option) (*wire.PointsChanged, error) {
 	return send[wire.PointsChanged](ctx, c, changing(http.MethodPost, opts, member("", codeOrID, "pending-points", id, "cancel")...), nil)
 }
 
-// ChangePendingPoints adds to pending points, or takes some when points is negative. Options: Key.
+// ChangePendingPoints adjusts pending points by a signed amount. Options: Key.
 func (c *Client) ChangePendingPoints(ctx context.Context, codeOrID, id string, points int64, opts ...Option) (*wire.PointsChanged, error) {
 	return send[wire.PointsChanged](ctx, c, changing(http.MethodPost, opts, member("", codeOrID, "pending-points", id, "balance")...), &wire.PendingChange{Points: wire.Some(points)})
 }

@@ -8,12 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OrderQuery filters orders. Empty fields filter nothing.
+// OrderQuery filters orders. Empty fields match everything.
 type OrderQuery struct {
 	Page
 	Customer string // id or source id
 	Status   string // wire.OrderPaid, …
-	// After and Before bound when the order began: After inclusive, Before not.
+	// After (inclusive) and Before (exclusive) bound the creation time.
 	After, Before wire.Time
 }
 
@@ -34,13 +34,13 @@ func (c *Client) Order(ctx context.Context, idOrSource string) (*wire.OrderCalcu
 	return get[wire.OrderCalculated](ctx, c, reading("orders", idOrSource))
 }
 
-// UpdateOrder changes the fields that are set, and of metadata the keys.
+// UpdateOrder changes the fields that are set, merging metadata by key.
 func (c *Client) UpdateOrder(ctx context.Context, idOrSource string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
 	return send[wire.OrderCalculated](ctx, c, changing(http.MethodPut, nil, "orders", idOrSource), req)
 }
 
-// ChangeOrder changes an order that codes were redeemed on: its lines, its amount, or its codes. What the order has taken
-// stays its own meanwhile. Options: Key.
+// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage in
+// between. Options: Key.
 func (c *Client) ChangeOrder(ctx context.Context, idOrSource string, req *wire.OrderChange, opts ...Option) (*wire.RedeemResponse, error) {
 	return send[wire.RedeemResponse](ctx, c, changing(http.MethodPost, opts, "orders", idOrSource, "changes"), req)
 }
@@ -50,14 +50,14 @@ func (c *Client) Orders(ctx context.Context, q OrderQuery) (*wire.List[wire.Orde
 	return get[wire.List[wire.OrderCalculated]](ctx, c, reading("orders").ask(q.values()))
 }
 
-// BeyondLimitQuery filters what was sold beyond the limit. Empty fields filter nothing.
+// BeyondLimitQuery filters over-limit offline sales. Empty fields match everything.
 type BeyondLimitQuery struct {
 	Page
 	Status string // wire.BeyondOpen or wire.BeyondDone
 	Order  string // its source id
 }
 
-// BeyondLimit lists what shops have given for sales that were made already, and what could not be redeemed.
+// BeyondLimit lists discounts granted in offline sales that could not be redeemed.
 func (c *Client) BeyondLimit(ctx context.Context, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
 	v := q.Page.values()
 	set(v, "status", q.Status)
@@ -65,12 +65,12 @@ func (c *Client) BeyondLimit(ctx context.Context, q BeyondLimitQuery) (*wire.Lis
 	return get[wire.List[wire.BeyondLimit]](ctx, c, reading("sold-beyond-limit").ask(v))
 }
 
-// UpdateBeyondLimit says whether somebody has dealt with an entry of that list.
+// UpdateBeyondLimit marks an over-limit sale as open or resolved.
 func (c *Client) UpdateBeyondLimit(ctx context.Context, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
 	return send[wire.BeyondLimit](ctx, c, changing(http.MethodPut, nil, "sold-beyond-limit", id), req)
 }
 
-// TrackEvent keeps something that a customer did. Options: Key.
+// TrackEvent records a custom event for a customer. Options: Key.
 func (c *Client) TrackEvent(ctx context.Context, req *wire.CustomEvent, opts ...Option) (*wire.CustomEventAnswer, error) {
 	return send[wire.CustomEventAnswer](ctx, c, changing(http.MethodPost, opts, "events"), req)
 }

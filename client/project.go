@@ -12,14 +12,15 @@ func (c *Client) Project(ctx context.Context) (*wire.Project, error) {
 	return get[wire.Project](ctx, c, reading("project"))
 }
 
-// Projects lists those that the key may work in: an ADMIN key of the project default works in all.
+// Projects lists the projects that the key can access. An ADMIN key of the default project can
+// access all.
 func (c *Client) Projects(ctx context.Context) (*wire.List[wire.ManagedProject], error) {
 	q := reading()
 	q.path = managedProjects
 	return get[wire.List[wire.ManagedProject]](ctx, c, q)
 }
 
-// CreateProject makes a project. Its first ADMIN key is in this answer and never again.
+// CreateProject creates a project. Its first ADMIN key is returned only once.
 func (c *Client) CreateProject(ctx context.Context, req *wire.ManagedProjectPut, opts ...Option) (*wire.ManagedProject, error) {
 	q := changing(http.MethodPost, opts)
 	q.path = managedProjects

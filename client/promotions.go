@@ -19,19 +19,17 @@ func (c *Client) PromotionTier(ctx context.Context, id string) (*wire.PromotionT
 	return get[wire.PromotionTier](ctx, c, reading("promotions", "tiers", id))
 }
 
-// UpdatePromotionTier changes the fields that are set. Every redemption that begins after its
-// return follows the change (P7).
+// UpdatePromotionTier changes the fields that are set, for all later redemptions (P7).
 func (c *Client) UpdatePromotionTier(ctx context.Context, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error) {
 	return send[wire.PromotionTier](ctx, c, changing(http.MethodPut, nil, "promotions", "tiers", id), req)
 }
 
-// EnablePromotionTier switches a tier on.
+// EnablePromotionTier enables a tier.
 func (c *Client) EnablePromotionTier(ctx context.Context, id string) (*wire.PromotionTier, error) {
 	return send[wire.PromotionTier](ctx, c, changing(http.MethodPost, nil, "promotions", "tiers", id, "enable"), nil)
 }
 
-// DisablePromotionTier switches a tier off. No redemption of it that begins after its return
-// passes (P7).
+// DisablePromotionTier disables a tier for all later redemptions (P7).
 func (c *Client) DisablePromotionTier(ctx context.Context, id string) (*wire.PromotionTier, error) {
 	return send[wire.PromotionTier](ctx, c, changing(http.MethodPost, nil, "promotions", "tiers", id, "disable"), nil)
 }
@@ -44,7 +42,7 @@ func (c *Client) DeletePromotionTier(ctx context.Context, id string) error {
 // TierQuery filters promotion tiers.
 type TierQuery struct {
 	Page
-	// Available keeps those that are switched on and within their dates, or those that are not.
+	// Available filters by whether a tier is enabled and within its dates.
 	Available wire.Opt[bool]
 }
 
@@ -69,7 +67,7 @@ func (c *Client) ValidatePromotions(ctx context.Context, req *wire.ValidateReque
 	return get[wire.PromotionValidation](ctx, c, q)
 }
 
-// CreatePromotionStack puts tiers of a campaign together, to be redeemed by one id. Options: Key.
+// CreatePromotionStack groups a campaign's tiers for redemption under one ID. Options: Key.
 func (c *Client) CreatePromotionStack(ctx context.Context, campaign string, req *wire.PromotionStackCreate, opts ...Option) (*wire.PromotionStack, error) {
 	return send[wire.PromotionStack](ctx, c, changing(http.MethodPost, opts, "promotions", campaign, "stacks"), req)
 }

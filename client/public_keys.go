@@ -7,9 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CustomerToken makes a token with which a page in a shopper's browser proves to public keys
-// whose page it is. customer is an id or a source id. A nil req asks for a quarter of an
-// hour.
+// CustomerToken creates a token that identifies a customer, given by ID or source ID, in public-key
+// requests. A nil req means a 15-minute lifetime.
 func (c *Client) CustomerToken(ctx context.Context, customer string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error) {
 	if req == nil {
 		req = new(wire.CustomerTokenCreate)
@@ -17,13 +16,12 @@ func (c *Client) CustomerToken(ctx context.Context, customer string, req *wire.C
 	return send[wire.CustomerToken](ctx, c, changing(http.MethodPost, nil, "customers", customer, "token"), req)
 }
 
-// Guessers lists who has tried codes through public keys that could not be applied, those
-// with most wrong guesses first.
+// Guessers lists clients that tried invalid codes through public keys, most failures first.
 func (c *Client) Guessers(ctx context.Context) (*wire.List[wire.Guesser], error) {
 	return get[wire.List[wire.Guesser]](ctx, c, reading("guessers"))
 }
 
-// ForgetGuesser lets a guesser go on at once. Needs the role ADMIN.
+// ForgetGuesser lifts a brute-force block. It requires the ADMIN role.
 func (c *Client) ForgetGuesser(ctx context.Context, id string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "guessers", id), nil)
 }

@@ -8,12 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Publish gives a customer a code, or several of a campaign. Options: Key.
+// Publish assigns one or more codes to a customer. Options: Key.
 func (c *Client) Publish(ctx context.Context, req *wire.PublicationCreate, opts ...Option) (*wire.Publication, error) {
 	return send[wire.Publication](ctx, c, changing(http.MethodPost, opts, "publications"), req)
 }
 
-// PublicationQuery filters publications. Empty fields filter nothing.
+// PublicationQuery filters code assignments. Empty fields match everything.
 type PublicationQuery struct {
 	Page
 	Campaign string // name or id
@@ -43,7 +43,7 @@ func (c *Client) Redeemables(ctx context.Context, customer string, p Page) (*wir
 	return get[wire.List[wire.HeldRedeemable]](ctx, c, reading("customers", customer, "redeemables").ask(p.values()))
 }
 
-// Activity lists what happened to a customer, an id or a source id.
+// Activity lists the activity of a customer, given by ID or source ID.
 func (c *Client) Activity(ctx context.Context, customer string, p Page) (*wire.List[wire.Event], error) {
 	return get[wire.List[wire.Event]](ctx, c, reading("customers", customer, "activity").ask(p.values()))
 }

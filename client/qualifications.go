@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Qualify finds what a customer may use on the order of the request, the best deal first.
+// Qualify lists the offers a customer can use on an order, best first.
 func (c *Client) Qualify(ctx context.Context, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	q := asking(nil, "qualifications")
 	q.body = req.AppendJSON(nil)

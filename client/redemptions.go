@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Redeem redeems. A nil error means that the redemption is durable. With Minimal
-// most fields of the answer are empty. Options: Key, Minimal.
+// Redeem redeems the request's codes. A nil error means that the redemption is durable. Minimal
+// leaves most response fields empty. Options: Key, Minimal.
 func (c *Client) Redeem(ctx context.Context, req *wire.RedeemRequest, opts ...Option) (*wire.RedeemResponse, error) {
 	q := changing(http.MethodPost, opts, "redemptions")
 	q.body = req.AppendJSON(nil)
@@ -17,8 +17,7 @@ func (c *Client) Redeem(ctx context.Context, req *wire.RedeemRequest, opts ...Op
 	return result(out, c.do(ctx, q, out))
 }
 
-// RedeemCode redeems one code: Redeem for the usual case. customer is a source id
-// and may be empty, and so may order.
+// RedeemCode redeems a single code. customer, a source ID, and order are optional.
 func (c *Client) RedeemCode(ctx context.Context, code, customer string, order *wire.Order, opts ...Option) (*wire.Redemption, error) {
 	answer, err := c.Redeem(ctx, ForCode(code, customer, order), opts...)
 	if err != nil {
@@ -30,7 +29,7 @@ func (c *Client) RedeemCode(ctx context.Context, code, customer string, order *w
 	return &answer.Redemptions[0], nil
 }
 
-// ForCode is the body that redeems, validates or explains one code.
+// ForCode builds a request to redeem, validate or explain one code.
 func ForCode(code, customer string, order *wire.Order) *wire.RedeemRequest {
 	req := &wire.RedeemRequest{
 		Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}},
@@ -42,10 +41,8 @@ func ForCode(code, customer string, order *wire.Order) *wire.RedeemRequest {
 	return req
 }
 
-// RedeemBatch redeems up to wire.BatchMax items, each for itself, and answers in
-// their order. Items without an IdempotencyKey get one, written into req before
-// anything is sent: an item whose result is unknown is asked for again with it.
-// Options: Minimal.
+// RedeemBatch redeems up to wire.BatchMax independent items and returns results in order. It first
+// fills in missing idempotency keys in req; reuse them to retry unknown outcomes. Options: Minimal.
 func (c *Client) RedeemBatch(ctx context.Context, req *wire.BatchRequest, opts ...Option) (*wire.BatchResponse, error) {
 	for i := range req.Redemptions {
 		if item := &req.Redemptions[i]; item.IdempotencyKey == "" {
@@ -58,10 +55,9 @@ func (c *Client) RedeemBatch(ctx context.Context, req *wire.BatchRequest, opts .
 	return result(out, c.do(ctx, q, out))
 }
 
-// Validate asks whether a redemption would succeed now. A no is no error: it
-// stands in the answer, with Valid false. A session without a key gets one, written
-// into req before anything is sent: what was reserved by an attempt whose answer was
-// lost is not reserved twice. Options: Minimal.
+// Validate checks whether a redemption would succeed now. A decline sets Valid to false and is not
+// an error. It first fills in a missing session key in req, so that a retry cannot reserve twice.
+// Options: Minimal.
 func (c *Client) Validate(ctx context.Context, req *wire.ValidateRequest, opts ...Option) (*wire.ValidationResponse, error) {
 	if req.Session != nil && req.Session.Key == "" {
 		req.Session.Key = NewKey()
@@ -72,8 +68,8 @@ func (c *Client) Validate(ctx context.Context, req *wire.ValidateRequest, opts .
 	return result(out, c.do(ctx, q, out))
 }
 
-// Prospect says what would refuse a code now, whatever is bought, and what the code asks of a sale. id is that of a code, or of
-// a campaign for a code that it could give. customer may be empty.
+// Prospect reports a code's purchase requirements and any decline reason that is independent of the
+// cart. id is a code's ID, or a campaign's for a code it could issue. customer is optional.
 func (c *Client) Prospect(ctx context.Context, id, customer string) (*wire.ExplainedRedeemable, error) {
 	q := reading("prospects", id)
 	if customer != "" {
@@ -82,8 +78,8 @@ func (c *Client) Prospect(ctx context.Context, id, customer string) (*wire.Expla
 	return get[wire.ExplainedRedeemable](ctx, c, q)
 }
 
-// Explain lists the checks of a redemption in their order of precedence, each
-// with what was wanted and what was found. Nothing is changed.
+// Explain lists a redemption's checks in order of precedence, with expected and actual values. It
+// writes nothing.
 func (c *Client) Explain(ctx context.Context, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
 	q := asking(nil, "explain")
 	q.body = req.AppendJSON(nil)
@@ -91,8 +87,8 @@ func (c *Client) Explain(ctx context.Context, req *wire.ExplainRequest) (*wire.E
 	return result(out, c.do(ctx, q, out))
 }
 
-// Rollback gives back a redemption, whole or, for a card, in part. A nil req
-// gives back all that is left. Options: Key.
+// Rollback reverses a redemption, or part of one for a card. A nil req reverses all that remains.
+// Options: Key.
 func (c *Client) Rollback(ctx context.Context, redemptionID string, req *wire.RollbackRequest, opts ...Option) (*wire.Rollback, error) {
 	if req == nil {
 		req = new(wire.RollbackRequest)
@@ -103,8 +99,7 @@ func (c *Client) Rollback(ctx context.Context, redemptionID string, req *wire.Ro
 	return result(out, c.do(ctx, q, out))
 }
 
-// RollbackAll gives back all redemptions of a stack, whose parent it names, or a single
-// one. Options: Key.
+// RollbackAll reverses a single redemption, or all children of a parent redemption. Options: Key.
 func (c *Client) RollbackAll(ctx context.Context, redemptionID string, req *wire.RollbackRequest, opts ...Option) (*wire.RollbacksResponse, error) {
 	if req == nil {
 		req = new(wire.RollbackRequest)
@@ -115,19 +110,18 @@ func (c *Client) RollbackAll(ctx context.Context, redemptionID string, req *wire
 	return result(out, c.do(ctx, q, out))
 }
 
-// Return takes goods of an order back: what its codes took for them goes back to gift cards
-// and budgets, and the answer says what the customer gets. Options: Key.
+// Return records returned items, credits gift cards and budgets, and reports the customer's refund.
+// Options: Key.
 func (c *Client) Return(ctx context.Context, redemptionID string, req *wire.ReturnRequest, opts ...Option) (*wire.Return, error) {
 	return send[wire.Return](ctx, c, changing(http.MethodPost, opts, "redemptions", redemptionID, "returns"), req)
 }
 
-// ReleaseSession lets go what a session has reserved of a code, before its time is
-// over. It succeeds also when that was nothing.
+// ReleaseSession releases a session's reservation of a code, if any.
 func (c *Client) ReleaseSession(ctx context.Context, code, session string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "vouchers", code, "sessions", session), nil)
 }
 
-// EndSession lets go all that a session has reserved. It succeeds also when that was nothing.
+// EndSession releases all of a session's reservations, if any.
 func (c *Client) EndSession(ctx context.Context, session string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "sessions", session), nil)
 }
@@ -142,26 +136,24 @@ func (c *Client) Redemptions(ctx context.Context, q RedemptionQuery) (*wire.List
 	return get[wire.List[wire.RedemptionEntry]](ctx, c, reading("redemptions").ask(q.values()))
 }
 
-// VoucherRedemptions lists the redemptions and rollbacks of a code; Uses in the
-// answer counts them.
+// VoucherRedemptions lists a code's redemptions and rollbacks. The result's Uses counts them.
 func (c *Client) VoucherRedemptions(ctx context.Context, code string, p Page) (*wire.List[wire.RedemptionEntry], error) {
 	return get[wire.List[wire.RedemptionEntry]](ctx, c, reading("vouchers", code, "redemption").ask(p.values()))
 }
 
-// asking begins a POST that changes nothing.
+// asking builds a POST that is safe to retry without an idempotency key.
 func asking(opts []Option, parts ...string) *call {
 	q := &call{method: http.MethodPost, path: pathOf(parts)}
 	q.apply(opts)
 	return q
 }
 
-// get reads T.
 func get[T any](ctx context.Context, c *Client, q *call) (*T, error) {
 	out := new(T)
 	return result(out, c.do(ctx, q, out))
 }
 
-// send changes something, with v as its body; nil sends none.
+// send performs q with v as its JSON body, or no body if v is nil.
 func send[T any](ctx context.Context, c *Client, q *call, v any) (*T, error) {
 	if v != nil {
 		if err := q.json(v); err != nil {
@@ -171,7 +163,6 @@ func send[T any](ctx context.Context, c *Client, q *call, v any) (*T, error) {
 	return get[T](ctx, c, q)
 }
 
-// result gives either the answer or the error, never both.
 func result[T any](out *T, err error) (*T, error) {
 	if err != nil {
 		return nil, err

@@ -16,17 +16,17 @@ func referral(program, codeOrID string, rest ...string) []string {
 	return path
 }
 
-// ReferralHolders lists who has a referral code, and whom it has brought.
+// ReferralHolders lists a referral code's referrer and referees.
 func (c *Client) ReferralHolders(ctx context.Context, program, codeOrID string, p Page) (*wire.List[wire.ReferralHolder], error) {
 	return get[wire.List[wire.ReferralHolder]](ctx, c, reading(referral(program, codeOrID, "holders")...).ask(p.values()))
 }
 
-// AddReferees says that a referral code has brought customers. Options: Key.
+// AddReferees records customers as referred by a code. Options: Key.
 func (c *Client) AddReferees(ctx context.Context, program, codeOrID string, req *wire.ReferralHoldersAdd, opts ...Option) (*wire.ReferralHoldersAdded, error) {
 	return send[wire.ReferralHoldersAdded](ctx, c, changing(http.MethodPost, opts, referral(program, codeOrID, "holders")...), req)
 }
 
-// RemoveReferee takes that back.
+// RemoveReferee removes a referee from a referral code.
 func (c *Client) RemoveReferee(ctx context.Context, program, codeOrID, holderID string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, referral(program, codeOrID, "holders", holderID)...), nil)
 }

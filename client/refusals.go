@@ -7,8 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// RefusalQuery filters the refusals that the nodes remember. Empty fields filter
-// nothing.
+// RefusalQuery filters recent declines. Empty fields match everything.
 type RefusalQuery struct {
 	Limit         int    // 1 to 100; 0 means the server's default
 	Cursor        string // NextCursor of the page before
@@ -33,18 +32,18 @@ func (q RefusalQuery) values() url.Values {
 	return between(v, q.After, q.Before)
 }
 
-// Refusals lists the redemptions that the nodes refused lately, the newest first.
-// Kept in the answer says since when, and how many have been dropped.
+// Refusals lists recently declined redemptions, newest first. The result's Kept reports the period
+// covered and the number dropped.
 func (c *Client) Refusals(ctx context.Context, q RefusalQuery) (*wire.List[wire.Refusal], error) {
 	return get[wire.List[wire.Refusal]](ctx, c, reading("refusals").ask(q.values()))
 }
 
-// RefusalCountQuery asks for counters of refusals. Empty fields filter nothing.
+// RefusalCountQuery filters decline counts. Empty fields match everything.
 type RefusalCountQuery struct {
 	Campaign  string // name or id
 	Key       string // error key
 	Operation string // wire.OperationRedemption or wire.OperationValidation
-	ByCause   bool   // each cause of a key has its row
+	ByCause   bool   // one row per key and cause
 	Step      string // minute, hour or day; empty sums up the whole range
 	// After and Before bound the time, widened to whole minutes: After inclusive,
 	// Before not.
@@ -63,8 +62,7 @@ func (q RefusalCountQuery) values() url.Values {
 	return between(v, q.After, q.Before)
 }
 
-// RefusalCounts counts what the nodes refused. MayMissSeconds in the answer says
-// how much of the range crashes may have taken.
+// RefusalCounts counts declines. The result's MayMissSeconds is the time possibly lost to crashes.
 func (c *Client) RefusalCounts(ctx context.Context, q RefusalCountQuery) (*wire.RefusalCounts, error) {
 	return get[wire.RefusalCounts](ctx, c, reading("refusals", "counts").ask(q.values()))
 }

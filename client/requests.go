@@ -11,13 +11,13 @@ import (
 
 type askKey struct{}
 
-// Asking has every change under the context ask for a release, if it needs one. Such a change then fails with an error
-// in which Requested finds its request. A change that needs none is done at once.
+// Asking returns a context in which writes that need approval create an approval request. Such a
+// write returns an error; pass it to Requested. Other writes run normally.
 func Asking(ctx context.Context, reason string) context.Context {
 	return context.WithValue(ctx, askKey{}, reason)
 }
 
-// Requested returns the id of the request that a change has become; "" for any other error.
+// Requested returns the ID of the approval request that err reports, or "".
 func Requested(err error) string {
 	if answer := (*wire.Error)(nil); errors.As(err, &answer) && answer.Key == wire.KeyReleaseRequested {
 		return answer.ResourceID
@@ -25,17 +25,17 @@ func Requested(err error) string {
 	return ""
 }
 
-// Requests lists those that the key may see, the newest first.
+// Requests lists the approval requests visible to the key, newest first.
 func (c *Client) Requests(ctx context.Context) (*wire.Requests, error) {
 	return get[wire.Requests](ctx, c, reading("requests"))
 }
 
-// Request reads a request.
+// Request returns an approval request.
 func (c *Client) Request(ctx context.Context, id string) (*wire.Request, error) {
 	return get[wire.Request](ctx, c, reading("requests", id))
 }
 
-// ReleaseRequest says yes as the person who has made the key, and returns when it is carried out.
+// ReleaseRequest approves a request as the key's creator and waits for it to execute.
 func (c *Client) ReleaseRequest(ctx context.Context, id string) (*wire.Request, error) {
 	out := new(wire.Request)
 	if err := c.do(ctx, changing(http.MethodPost, nil, "requests", id, "release"), out); err != nil {
@@ -44,32 +44,32 @@ func (c *Client) ReleaseRequest(ctx context.Context, id string) (*wire.Request, 
 	return out, nil
 }
 
-// DeclineRequest says no.
+// DeclineRequest declines an approval request.
 func (c *Client) DeclineRequest(ctx context.Context, id, reason string) (*wire.Request, error) {
 	return send[wire.Request](ctx, c, changing(http.MethodPost, nil, "requests", id, "decline"), &wire.RequestDecline{Reason: reason})
 }
 
-// WithdrawRequest takes back what the key has asked for.
+// WithdrawRequest withdraws one of the key's approval requests.
 func (c *Client) WithdrawRequest(ctx context.Context, id string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "requests", id), nil)
 }
 
-// AskForFile asks for a file of the free codes of a campaign.
+// AskForFile requests approval to export a campaign's available codes.
 func (c *Client) AskForFile(ctx context.Context, req *wire.FileRequest) (*wire.Request, error) {
 	return send[wire.Request](ctx, c, changing(http.MethodPost, nil, "requests"), req)
 }
 
-// RequestedFile writes the file that the key was given to w. An error may leave a part of it.
+// RequestedFile writes an approved export to w. On error, w may hold partial data.
 func (c *Client) RequestedFile(ctx context.Context, id string, w io.Writer) error {
 	return c.receive(ctx, reading("requests", id, "file"), w)
 }
 
-// KeptCodes says how many codes of a campaign are free, and for which files others are kept.
+// KeptCodes reports a campaign's available codes and those reserved for exports.
 func (c *Client) KeptCodes(ctx context.Context, campaign string) (*wire.KeptCodes, error) {
 	return get[wire.KeptCodes](ctx, c, reading("campaigns", campaign, "kept-codes"))
 }
 
-// FreeKeptCodes lets the codes that were kept for a file be handed out again.
+// FreeKeptCodes makes codes reserved for an export assignable again.
 func (c *Client) FreeKeptCodes(ctx context.Context, campaign, file string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "campaigns", campaign, "kept-codes", file), nil)
 }

@@ -12,26 +12,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Retry bounds how a call is tried again. Zero fields mean those of
-// DefaultRetry.
+// Retry is a retry policy. Zero fields take their values from DefaultRetry.
 type Retry struct {
-	// Attempts is how often a request is sent at most; 1 never tries again. Of several nodes
-	// each gets so many.
+	// Attempts is the maximum number of attempts, multiplied by the number of nodes. 1 disables
+	// retries.
 	Attempts int
-	// Total bounds a call with all its attempts and waits. Uploads and downloads
-	// of any length are bounded by progress instead.
+	// Total limits a call, including retries and backoff. Uploads and downloads use stall detection
+	// instead.
 	Total time.Duration
-	// Each bounds one attempt.
+	// Each is the timeout of one attempt.
 	Each time.Duration
-	// WaitMin is the wait before the second attempt on average; it doubles from
-	// one to the next up to WaitMax. The wait is drawn between nothing and twice
-	// that, so that clients who failed together do not come back together, and is
-	// never shorter than Retry-After.
+	// WaitMin is the mean initial backoff, which doubles up to WaitMax. Each delay is jittered
+	// between zero and twice the mean, and is at least Retry-After.
 	WaitMin, WaitMax time.Duration
 }
 
-// DefaultRetry outlives a restart of the server (seconds) and an unknown outcome,
-// which the server settles within ten seconds.
+// DefaultRetry returns a policy that outlasts a server restart and the ten seconds needed to
+// resolve an unknown outcome.
 func DefaultRetry() Retry {
 	return Retry{
 		Attempts: 6, Total: 30 * time.Second, Each: 12 * time.Second,
@@ -49,13 +46,13 @@ func (r Retry) withDefaults() Retry {
 	return r
 }
 
-// do sends a call until it has an answer that another attempt would not change.
-// into takes the answer; nil drops it.
+// do sends a call with retries and decodes the response into into, unless it is nil.
 func (c *Client) do(ctx context.Context, q *call, into any) error {
 	if err := q.prepare(); err != nil {
 		return err
 	}
-	if strings.HasSuffix(q.path, "/") || strings.Contains(q.path, "//") { // a server may answer with the list
+	// an empty segment could match a list route
+	if strings.HasSuffix(q.path, "/") || strings.Contains(q.path, "//") {
 		return &Error{Answer: wire.NewError(wire.KeyNotFound, "The code, ID or name is empty")}
 	}
 	if !q.transfer {
@@ -73,8 +70,7 @@ func (c *Client) do(ctx context.Context, q *call, into any) error {
 			return nil
 		}
 		if failed.unsent && last != nil {
-			// The time was up before this attempt left: what the server said
-			// before is what the caller should read.
+			// This attempt was never sent, so the previous error is more useful.
 			last.cause = errors.Join(last.cause, failed.cause)
 			return last
 		}
@@ -85,7 +81,7 @@ func (c *Client) do(ctx context.Context, q *call, into any) error {
 		}
 		atLeast := failed.RetryAfter
 		if failed.ofOneNode() && c.goOn(at) {
-			atLeast = 0 // that was about the node before
+			atLeast = 0 // Retry-After applied to the previous node
 		}
 		if err := c.pause(ctx, attempt, atLeast); err != nil {
 			failed.cause = errors.Join(failed.cause, err)
@@ -108,15 +104,15 @@ func (c *Client) try(ctx context.Context, q *call, into any) *Error {
 	return c.attempt(ctx, q, into)
 }
 
-// worthRetrying: not done may be done next time, and unknown becomes known by
-// asking with the same key. Everything else is an answer.
+// worthRetrying allows retries of transient failures and of unknown outcomes, which the idempotency
+// key resolves.
 func (c *Client) worthRetrying(q *call, e *Error) bool {
 	f := family(e)
 	return (f == wire.FamilyRetry || f == wire.FamilyUnknown) && q.repeatable() && (!e.final || len(c.bases) > 1)
 }
 
-// ofOneNode reports that another node of a cluster may answer: this one stops, has no leader,
-// or did not answer. Where all is busy or full, another one would say the same.
+// ofOneNode reports whether failover may help: the node is draining, leaderless or unresponsive.
+// Capacity errors affect every node.
 func (e *Error) ofOneNode() bool {
 	switch e.Answer.Key {
 	case wire.KeyUnavailable, wire.KeyDraining, wire.KeyOutcomeUnknown:
@@ -125,8 +121,7 @@ func (e *Error) ofOneNode() bool {
 	return false
 }
 
-// pause waits for the next attempt, and gives up at once when the call would be
-// over before the wait is.
+// pause sleeps before a retry. It fails immediately if the deadline would pass first.
 func (c *Client) pause(ctx context.Context, attempt int, atLeast time.Duration) error {
 	wait := max(c.backoff(attempt), atLeast)
 	if deadline, ok := ctx.Deadline(); ok && time.Until(deadline) <= wait {
@@ -135,7 +130,6 @@ func (c *Client) pause(ctx context.Context, attempt int, atLeast time.Duration) 
 	return sleep(ctx, wait)
 }
 
-// attemptsMax is for all nodes together.
 func (c *Client) attemptsMax() int {
 	if c.retry.Attempts == 1 {
 		return 1
@@ -143,7 +137,7 @@ func (c *Client) attemptsMax() int {
 	return c.retry.Attempts * len(c.bases)
 }
 
-// backoff is the wait after an attempt, longer with each round through the nodes: full jitter around an exponential, as in
+// backoff returns a delay with full jitter that doubles with each pass over the nodes. See
 // "Exponential Backoff And Jitter", AWS Architecture Blog, 2015.
 func (c *Client) backoff(attempt int) time.Duration {
 	mean := c.retry.WaitMax
@@ -164,8 +158,8 @@ func sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// chance spreads clients; it protects nothing.
+// chance need not be cryptographically secure.
 func chance(n int64) int64 { return mathrand.Int64N(n) }
 
-// NewKey draws an idempotency key: 128 random bits or more as text.
+// NewKey returns a random idempotency key of at least 128 bits.
 func NewKey() string { return rand.Text() }

@@ -27,12 +27,12 @@ func (c *Client) UpdateReward(ctx context.Context, id string, req *wire.RewardPu
 	return send[wire.Reward](ctx, c, changing(http.MethodPut, nil, "rewards", id), req)
 }
 
-// DeleteReward deletes a reward; what members got stays theirs.
+// DeleteReward deletes a reward. Members keep those already redeemed.
 func (c *Client) DeleteReward(ctx context.Context, id string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "rewards", id), nil)
 }
 
-// AssignReward says how many points a reward costs in a program. Options: Key.
+// AssignReward adds a reward to a program at a price in points. Options: Key.
 func (c *Client) AssignReward(ctx context.Context, program, reward string, points int64, opts ...Option) (*wire.RewardAssignment, error) {
 	return send[wire.RewardAssignment](ctx, c, changing(http.MethodPost, opts, "rewards", reward, "assignments"),
 		&wire.RewardAssign{Campaign: program, Parameters: priceOf(points)})
@@ -42,22 +42,22 @@ func priceOf(points int64) *wire.AssignmentParameters {
 	return &wire.AssignmentParameters{Loyalty: wire.RewardPrice{Points: wire.Some(points)}}
 }
 
-// RewardAssignments lists what the rewards of a program cost.
+// RewardAssignments lists a program's reward prices.
 func (c *Client) RewardAssignments(ctx context.Context, program string, p Page) (*wire.List[wire.RewardAssignment], error) {
 	return get[wire.List[wire.RewardAssignment]](ctx, c, reading("loyalties", program, "rewards").ask(p.values()))
 }
 
-// UpdateRewardAssignment changes what a reward costs in a program.
+// UpdateRewardAssignment changes a reward's price in a program.
 func (c *Client) UpdateRewardAssignment(ctx context.Context, program, id string, points int64) (*wire.RewardAssignment, error) {
 	return send[wire.RewardAssignment](ctx, c, changing(http.MethodPut, nil, "loyalties", program, "rewards", id), &wire.RewardAssign{Parameters: priceOf(points)})
 }
 
-// DeleteRewardAssignment takes a reward out of a program.
+// DeleteRewardAssignment removes a reward from a program.
 func (c *Client) DeleteRewardAssignment(ctx context.Context, program, id string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "loyalties", program, "rewards", id), nil)
 }
 
-// MemberRewards lists what a card can have for points.
+// MemberRewards lists the rewards offered to a member.
 func (c *Client) MemberRewards(ctx context.Context, codeOrID string, p Page) (*wire.List[wire.MemberReward], error) {
 	return get[wire.List[wire.MemberReward]](ctx, c, reading("loyalties", "members", codeOrID, "rewards").ask(p.values()))
 }

@@ -9,33 +9,33 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportCustomersCSV uploads a CSV file of customers and returns the job that changes or
-// creates them. Everything else is as with ImportCSV. Options: Key.
+// ImportCustomersCSV is like ImportCSV but upserts customers. Options: Key.
 func (c *Client) ImportCustomersCSV(ctx context.Context, file io.Reader, opts ...Option) (*wire.Accepted, error) {
 	return c.ImportList(ctx, "customers", file, "", opts...)
 }
 
-// ImportProductsCSV does it for products. Their prices are in major units. Options: Key.
+// ImportProductsCSV is like ImportCSV but upserts products, with prices in major units. Options:
+// Key.
 func (c *Client) ImportProductsCSV(ctx context.Context, file io.Reader, opts ...Option) (*wire.Accepted, error) {
 	return c.ImportList(ctx, "products", file, "", opts...)
 }
 
-// ImportSKUsCSV does it for SKUs, whose products must be there. Options: Key.
+// ImportSKUsCSV is like ImportCSV but upserts SKUs of existing products. Options: Key.
 func (c *Client) ImportSKUsCSV(ctx context.Context, file io.Reader, opts ...Option) (*wire.Accepted, error) {
 	return c.ImportList(ctx, "skus", file, "", opts...)
 }
 
-// TryCustomersCSV says what would come of a file of customers, and changes nothing.
+// TryCustomersCSV is a dry run of ImportCustomersCSV.
 func (c *Client) TryCustomersCSV(ctx context.Context, file io.Reader) (*wire.ImportReport, error) {
 	return c.TryList(ctx, "customers", file, "")
 }
 
-// TryProductsCSV does it for products.
+// TryProductsCSV is a dry run of ImportProductsCSV.
 func (c *Client) TryProductsCSV(ctx context.Context, file io.Reader) (*wire.ImportReport, error) {
 	return c.TryList(ctx, "products", file, "")
 }
 
-// TrySKUsCSV does it for SKUs.
+// TrySKUsCSV is a dry run of ImportSKUsCSV.
 func (c *Client) TrySKUsCSV(ctx context.Context, file io.Reader) (*wire.ImportReport, error) {
 	return c.TryList(ctx, "skus", file, "")
 }
@@ -55,7 +55,7 @@ func (c *Client) ImportOrders(ctx context.Context, all []wire.OrderPut, opts ...
 	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "orders", "import"), all)
 }
 
-// TryOrders says what would come of ImportOrders, and changes nothing.
+// TryOrders is a dry run of ImportOrders.
 func (c *Client) TryOrders(ctx context.Context, all []wire.OrderPut) (*wire.ImportReport, error) {
 	q := changing(http.MethodPost, nil, "orders", "import")
 	q.query = url.Values{"dry": {"true"}}
@@ -67,29 +67,28 @@ func (c *Client) UpdateVouchers(ctx context.Context, all []wire.VoucherUpdate, o
 	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "vouchers", "bulk", "async"), all)
 }
 
-// PreviewMatching says how many codes a change of all that match would touch. It changes nothing.
+// PreviewMatching counts the codes that ChangeMatching would affect.
 func (c *Client) PreviewMatching(ctx context.Context, req *wire.MatchingChange) (*wire.MatchingPreview, error) {
 	return send[wire.MatchingPreview](ctx, c, asking(nil, "vouchers", "bulk", "preview"), req)
 }
 
-// ChangeMatching changes or deletes all codes that match with one job. With the selection of a preview
-// it touches what that has counted. Options: Key.
+// ChangeMatching starts a job that updates or deletes all matching codes. Given a preview's
+// selection, it affects the codes counted there. Options: Key.
 func (c *Client) ChangeMatching(ctx context.Context, req *wire.MatchingChange, opts ...Option) (*wire.Accepted, error) {
 	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "vouchers", "bulk", "matching"), req)
 }
 
-// ChangeCustomersMetadata gives metadata to each of the customers that the request names.
-// Options: Key.
+// ChangeCustomersMetadata sets metadata on the listed customers. Options: Key.
 func (c *Client) ChangeCustomersMetadata(ctx context.Context, req *wire.MetadataChange, opts ...Option) (*wire.Accepted, error) {
 	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "customers", "metadata", "async"), req)
 }
 
-// ChangeProductsMetadata does it for products. Options: Key.
+// ChangeProductsMetadata sets metadata on the listed products. Options: Key.
 func (c *Client) ChangeProductsMetadata(ctx context.Context, req *wire.MetadataChange, opts ...Option) (*wire.Accepted, error) {
 	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "products", "metadata", "async"), req)
 }
 
-// ChangeVouchersMetadata does it for codes. Options: Key.
+// ChangeVouchersMetadata sets metadata on the listed codes. Options: Key.
 func (c *Client) ChangeVouchersMetadata(ctx context.Context, req *wire.MetadataChange, opts ...Option) (*wire.Accepted, error) {
 	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "vouchers", "metadata", "async"), req)
 }

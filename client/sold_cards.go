@@ -13,17 +13,18 @@ func (c *Client) SoldCards(ctx context.Context, order string) (*wire.List[wire.S
 	return get[wire.List[wire.SoldCard]](ctx, c, reading("orders", order, "gift-cards"))
 }
 
-// SendCard delivers a gift card of an order now, or once more. Options: Key.
+// SendCard sends or resends an order's gift card. Options: Key.
 func (c *Client) SendCard(ctx context.Context, order string, number int64, opts ...Option) (*wire.SoldCard, error) {
 	return get[wire.SoldCard](ctx, c, changing(http.MethodPost, opts, "orders", order, "gift-cards", strconv.FormatInt(number, 10), "send"))
 }
 
-// ActivateCard sells a blank gift card, and returns when the amount is on it.
+// ActivateCard sells a blank gift card and returns once it is funded.
 func (c *Client) ActivateCard(ctx context.Context, code string, req *wire.CardActivation) (*wire.SoldCard, error) {
 	return send[wire.SoldCard](ctx, c, changing(http.MethodPost, nil, "vouchers", code, "activation"), req)
 }
 
-// ReplaceCard blocks a gift card that is lost, moves its money to a new one, and returns that. Asked again it returns the same card.
+// ReplaceCard blocks a lost gift card and returns a new card with its balance. Repeated calls
+// return the same card.
 func (c *Client) ReplaceCard(ctx context.Context, code string, req *wire.CardReplacement) (*wire.Voucher, error) {
 	return send[wire.Voucher](ctx, c, changing(http.MethodPost, nil, "vouchers", code, "replacement"), req)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// InviteStaff makes a member of the team. She sets a password with the link in the answer.
+// InviteStaff creates a team member and returns a link for setting their password.
 func (c *Client) InviteStaff(ctx context.Context, req *wire.StaffMemberCreate, opts ...Option) (*wire.StaffLink, error) {
 	q := changing(http.MethodPost, opts)
 	q.path = "/staff/v1/members"

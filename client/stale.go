@@ -9,11 +9,10 @@ import (
 	"time"
 )
 
-// Stale is for reads that may be a little old. A node of a cluster answers them by itself, also while
-// no node leads. Without it no answer is old, whichever node gives it.
+// Stale enables bounded-staleness reads, which any node serves locally, even without a leader.
+// Reads are otherwise never stale.
 type Stale struct {
-	// Most is the greatest age. Where a node can only give an older answer, it is asked for a new one,
-	// as without Stale.
+	// Most is the maximum staleness. An older response is retried as a consistent read.
 	Most time.Duration
 
 	age atomic.Int64
@@ -21,17 +20,16 @@ type Stale struct {
 
 type staleKey struct{}
 
-// Context returns a context for calls that read: vouchers, redemptions, campaigns, customers, and
-// their lists. All other calls are as they always are.
+// Context returns a context that allows stale reads of vouchers, redemptions, campaigns, customers
+// and their lists. Other calls are unaffected.
 func (s *Stale) Context(ctx context.Context) context.Context {
 	return context.WithValue(ctx, staleKey{}, s)
 }
 
-// Age is how old the last answer may have been: what was acknowledged since may be missing. It is 0
-// for a new one.
+// Age returns the maximum staleness of the last response, or 0 if it was current.
 func (s *Stale) Age() time.Duration { return time.Duration(s.age.Load()) }
 
-// staleOf is what a call may be content with; nil for a new answer.
+// staleOf returns q's staleness policy, or nil for a consistent read.
 func staleOf(ctx context.Context, q *call) *Stale {
 	if q.method != http.MethodGet || q.transfer {
 		return nil
@@ -40,7 +38,7 @@ func staleOf(ctx context.Context, q *call) *Stale {
 	return s
 }
 
-// takes reports whether an answer is new enough.
+// takes reports whether a response is fresh enough, and if so records its age.
 func (s *Stale) takes(h http.Header) bool {
 	age := time.Duration(0)
 	if millis, err := strconv.ParseInt(h.Get("X-Data-Age"), 10, 64); err == nil {
@@ -53,7 +51,7 @@ func (s *Stale) takes(h http.Header) bool {
 	return true
 }
 
-// allow says in a query that the answer may be old.
+// allow adds consistency=stale to a copy of query.
 func (s *Stale) allow(query url.Values) url.Values {
 	if s == nil {
 		return query

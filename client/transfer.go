@@ -12,11 +12,10 @@ import (
 	"time"
 )
 
-// errStalled ends a transfer in which nothing moved.
 var errStalled = errors.New("the transfer stalled")
 
-// watch ends the context when alive has not been called for stallAfter. A call
-// that is no transfer has a deadline instead, and alive does nothing.
+// watch cancels the context if alive is not called for stallAfter. It is a no-op for ordinary
+// calls, which have deadlines.
 func watch(ctx context.Context, transfer bool) (_ context.Context, alive, stop func()) {
 	if !transfer {
 		return ctx, func() {}, func() {}
@@ -26,7 +25,7 @@ func watch(ctx context.Context, transfer bool) (_ context.Context, alive, stop f
 	return ctx, func() { timer.Reset(stallAfter) }, func() { timer.Stop(); cancel(nil) }
 }
 
-// stalled names the stall where net/http only says that the context ended.
+// stalled replaces net/http's cancellation error with errStalled after a stall.
 func stalled(ctx context.Context, err error) error {
 	if errors.Is(context.Cause(ctx), errStalled) {
 		return errStalled
@@ -34,7 +33,7 @@ func stalled(ctx context.Context, err error) error {
 	return err
 }
 
-// progress calls alive for every read that brings something.
+// progress calls alive after each non-empty read.
 type progress struct {
 	in    io.Reader
 	alive func()
@@ -48,13 +47,12 @@ func (p *progress) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// upload is a file as the last part of a multipart form. It streams: nothing of
-// the file is held but what is on its way.
+// upload streams a file as the last part of a multipart form.
 type upload struct {
 	name   string
 	file   io.Reader
-	seeker io.Seeker // nil when the file can be read once only, as a pipe
-	start  int64     // where the file stood
+	seeker io.Seeker // nil if the file cannot be rewound
+	start  int64     // initial offset
 	sent   bool
 	before []byte // the part named campaign; nil for none
 }
@@ -69,9 +67,8 @@ func newUpload(name string, file io.Reader) *upload {
 	return u
 }
 
-// attach makes the file the body of r. wait returns when the transport has let go
-// of the file, which may be after it answered: before that, rewinding it would
-// race with a read.
+// attach makes the file r's body. wait blocks until the transport releases the file, possibly after
+// the response; rewinding earlier would race with a read.
 func (u *upload) attach(r *http.Request, alive func()) (wait func(), err error) {
 	if u.sent {
 		if _, err := u.seeker.Seek(u.start, io.SeekStart); err != nil {
@@ -103,8 +100,8 @@ func (u *upload) attach(r *http.Request, alive func()) (wait func(), err error) 
 	return func() { <-body.released }, nil
 }
 
-// releasing says when its reader is done with. net/http closes every body, also
-// after an error, but maybe from another goroutine (http.RoundTripper).
+// releasing signals when a request body is closed, which net/http always does, but possibly from
+// another goroutine.
 type releasing struct {
 	io.Reader
 	once     sync.Once

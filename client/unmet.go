@@ -10,11 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An attempt may end before the server has seen anything of the request, or be answered by
-// something in between. What helps then is said in Details.
+// This file diagnoses connection failures and proxy responses, and adds advice to Details.
 
-// neverConnected recognises errors of resolving, of dialling, and of a greeting by TLS that failed: the
-// request is sent after them.
+// neverConnected reports whether err is a DNS, dial or TLS handshake error, all of which precede
+// the request.
 func neverConnected(err error) bool {
 	var op *net.OpError
 	if errors.As(err, &op) && op.Op == "dial" {
@@ -24,8 +23,7 @@ func neverConnected(err error) bool {
 	return errors.As(err, &dns) || unmet(err) != ""
 }
 
-// unmet says why the client and the server will not understand each other at the next attempt either; ""
-// where they may.
+// unmet describes a configuration error that retrying cannot fix, or returns "".
 func unmet(err error) string {
 	var untrusted *tls.CertificateVerificationError
 	switch {
@@ -37,7 +35,7 @@ func unmet(err error) string {
 	return ""
 }
 
-// foreign says what to look at when something else than Scrip has refused a request.
+// foreign returns advice for a rejection that did not come from Scrip.
 func foreign(status int, body []byte) string {
 	switch {
 	case status == http.StatusRequestEntityTooLarge:
@@ -48,7 +46,7 @@ func foreign(status int, body []byte) string {
 	return "the response is not from a Scrip server; check the address"
 }
 
-// refusedBetween is the answer of something else than Scrip that has done nothing.
+// refusedBetween builds the not-done error for a rejection that did not come from Scrip.
 func refusedBetween(status int, body []byte) wire.Error {
 	key := wire.KeyInvalidPayload
 	if status == http.StatusRequestEntityTooLarge {

@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CreateValidationRule creates a validation rule. Campaigns follow it once they name it at
-// their creation, or once it is assigned to them. Options: Key.
+// CreateValidationRule creates a validation rule, to be assigned to campaigns at their creation or
+// later. Options: Key.
 func (c *Client) CreateValidationRule(ctx context.Context, req *wire.ValidationRuleCreate, opts ...Option) (*wire.ValidationRule, error) {
 	return send[wire.ValidationRule](ctx, c, changing(http.MethodPost, opts, "validation-rules"), req)
 }
@@ -18,8 +18,7 @@ func (c *Client) ValidationRule(ctx context.Context, id string) (*wire.Validatio
 	return get[wire.ValidationRule](ctx, c, reading("validation-rules", id))
 }
 
-// UpdateValidationRule changes the fields that are set. Every redemption that begins after
-// its return follows the new rule (P7).
+// UpdateValidationRule changes the fields that are set, for all later redemptions (P7).
 func (c *Client) UpdateValidationRule(ctx context.Context, id string, req *wire.ValidationRuleUpdate) (*wire.ValidationRule, error) {
 	return send[wire.ValidationRule](ctx, c, changing(http.MethodPut, nil, "validation-rules", id), req)
 }
@@ -34,31 +33,30 @@ func (c *Client) ValidationRules(ctx context.Context, p Page) (*wire.List[wire.V
 	return get[wire.List[wire.ValidationRule]](ctx, c, reading("validation-rules").ask(p.values()))
 }
 
-// AssignValidationRuleTo makes a campaign, a voucher or a promotion tier follow a rule (P7).
-// Options: Key.
+// AssignValidationRuleTo assigns a rule to a campaign, voucher or promotion tier (P7). Options:
+// Key.
 func (c *Client) AssignValidationRuleTo(ctx context.Context, id string, to *wire.ValidationRuleAssign, opts ...Option) (*wire.RuleAssignment, error) {
 	return send[wire.RuleAssignment](ctx, c, changing(http.MethodPost, opts, "validation-rules", id, "assignments"), to)
 }
 
-// AssignValidationRule makes a campaign, which is named by its name or id, follow a rule
-// (P7). Options: Key.
+// AssignValidationRule assigns a rule to a campaign, given by name or ID (P7). Options: Key.
 func (c *Client) AssignValidationRule(ctx context.Context, id, campaign string, opts ...Option) (*wire.RuleAssignment, error) {
 	req := &wire.ValidationRuleAssign{RelatedObjectType: wire.ObjectCampaign, RelatedObjectID: campaign}
 	return send[wire.RuleAssignment](ctx, c, changing(http.MethodPost, opts, "validation-rules", id, "assignments"), req)
 }
 
-// UnassignValidationRule ends an assignment.
+// UnassignValidationRule removes a rule assignment.
 func (c *Client) UnassignValidationRule(ctx context.Context, id, assignment string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "validation-rules", id, "assignments", assignment), nil)
 }
 
-// ValidationRuleAssignments lists what follows a rule.
+// ValidationRuleAssignments lists a rule's assignments.
 func (c *Client) ValidationRuleAssignments(ctx context.Context, id string, p Page) (*wire.List[wire.RuleAssignment], error) {
 	return get[wire.List[wire.RuleAssignment]](ctx, c, reading("validation-rules", id, "assignments").ask(p.values()))
 }
 
-// RuleAssignments lists what follows validation rules. rule and related, the id of a campaign, a
-// voucher or a promotion tier, filter the list where they are not empty.
+// RuleAssignments lists rule assignments, optionally filtered by rule and by the ID of a related
+// campaign, voucher or promotion tier.
 func (c *Client) RuleAssignments(ctx context.Context, rule, related string, p Page) (*wire.List[wire.RuleAssignment], error) {
 	values := p.values()
 	for name, value := range map[string]string{"rule": rule, "related_object_id": related} {
@@ -69,8 +67,7 @@ func (c *Client) RuleAssignments(ctx context.Context, rule, related string, p Pa
 	return get[wire.List[wire.RuleAssignment]](ctx, c, reading("validation-rules-assignments").ask(values))
 }
 
-// TestValidationRule says what a validation rule, or a draft of it, would do to orders. It changes
-// nothing.
+// TestValidationRule evaluates a rule or draft against orders. It writes nothing.
 func (c *Client) TestValidationRule(ctx context.Context, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
 	return send[wire.ValidationRuleTested](ctx, c, asking(nil, "validation-rules", id, "test"), req)
 }

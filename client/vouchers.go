@@ -8,9 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CreateVoucher creates a standalone voucher; an empty code draws one. Once it
-// returned without an error, the code can be redeemed everywhere (P8).
-// Options: Key.
+// CreateVoucher creates a standalone voucher, generating the code if it is empty. On success it is
+// redeemable on every node (P8). Options: Key.
 func (c *Client) CreateVoucher(ctx context.Context, code string, req *wire.VoucherCreate, opts ...Option) (*wire.Voucher, error) {
 	parts := []string{"vouchers"}
 	if code != "" {
@@ -39,20 +38,17 @@ func (c *Client) Vouchers(ctx context.Context, q VoucherQuery) (*wire.List[wire.
 	return get[wire.List[wire.Voucher]](ctx, c, reading("vouchers").ask(q.values()))
 }
 
-// EnableVoucher lets a voucher be redeemed again. Once acknowledged, no later
-// answer says that it is disabled (P7). Options: Key.
+// EnableVoucher enables a voucher for all later redemptions (P7). Options: Key.
 func (c *Client) EnableVoucher(ctx context.Context, code string, opts ...Option) (*wire.Voucher, error) {
 	return send[wire.Voucher](ctx, c, changing(http.MethodPost, opts, "vouchers", code, "enable"), nil)
 }
 
-// DisableVoucher stops a voucher. Once acknowledged, no later redemption of it
-// succeeds (P7). Options: Key.
+// DisableVoucher disables a voucher for all later redemptions (P7). Options: Key.
 func (c *Client) DisableVoucher(ctx context.Context, code string, opts ...Option) (*wire.Voucher, error) {
 	return send[wire.Voucher](ctx, c, changing(http.MethodPost, opts, "vouchers", code, "disable"), nil)
 }
 
-// ChangeBalance adds to a gift card or a loyalty card, or takes from it when Amount is
-// negative. Options: Key.
+// ChangeBalance credits a gift or loyalty card, or debits it if Amount is negative. Options: Key.
 func (c *Client) ChangeBalance(ctx context.Context, code string, req *wire.BalanceChange, opts ...Option) (*wire.BalanceResponse, error) {
 	return send[wire.BalanceResponse](ctx, c, changing(http.MethodPost, opts, "vouchers", code, "balance"), req)
 }
@@ -62,21 +58,20 @@ func (c *Client) Transactions(ctx context.Context, code string, p Page) (*wire.L
 	return get[wire.List[wire.Transaction]](ctx, c, reading("vouchers", code, "transactions").ask(p.values()))
 }
 
-// CampaignTransactions lists the ledgers of all cards of a campaign as one.
+// CampaignTransactions lists the combined ledger of a campaign's cards.
 func (c *Client) CampaignTransactions(ctx context.Context, campaign string, p Page) (*wire.List[wire.Transaction], error) {
 	return get[wire.List[wire.Transaction]](ctx, c, reading("campaigns", campaign, "transactions").ask(p.values()))
 }
 
-// LiabilityQuery asks what is owed on gift cards.
+// LiabilityQuery selects a gift card liability report.
 type LiabilityQuery struct {
 	Campaign string // name or id; empty for all cards
-	// From and To are the interval whose movements are summed up: From inclusive, To
-	// not. Without From it begins with the first card, without To it ends now.
+	// From (inclusive) and To (exclusive) default to the first card's creation and now.
 	From, To wire.Time
 }
 
-// Liability says what was owed on gift cards at two instants, and what moved between
-// them. To the millisecond, by currency.
+// Liability reports the opening and closing gift card liability and the movements between them, by
+// currency, with millisecond precision.
 func (c *Client) Liability(ctx context.Context, q LiabilityQuery) (*wire.Liability, error) {
 	v := url.Values{}
 	set(v, "campaign", q.Campaign)

@@ -2,12 +2,12 @@ package coupon
 
 import "slices"
 
-// CodeRules is how a project reads codes. It is chosen when the project is made
-// and never changes: every code's hash depends on it.
+// CodeRules defines how a project normalizes codes. It is immutable, because code hashes depend on
+// it.
 type CodeRules struct {
-	// Version names the normalisation; CodeRulesVersion is the only one so far.
+	// Version must be CodeRulesVersion.
 	Version uint8
-	// Fold makes letter case irrelevant, the default of new projects.
+	// Fold makes codes case-insensitive, the default for new projects.
 	Fold bool
 }
 
@@ -16,18 +16,17 @@ type CodeRules struct {
 // Unicode in unicode_tables.go, whatever the Go version.
 const CodeRulesVersion = 1
 
-// DefaultCodeRules are those of a project that says nothing.
+// DefaultCodeRules returns the rules of a new project.
 func DefaultCodeRules() CodeRules { return CodeRules{Version: CodeRulesVersion, Fold: true} }
 
-// Code is a code in its two forms.
+// Code is a normalized code.
 type Code struct {
-	Issued string // as it is shown: trimmed and NFC, letter case kept
-	Folded string // as it is compared and hashed
+	Issued string // display form: trimmed, NFC, case preserved
+	Folded string // form that is compared and hashed
 }
 
-// Parse normalises what somebody typed. The error is always a *CodeError.
-// Normalising again changes nothing: Parse(c.Issued) and Parse(c.Folded) have
-// the same Folded.
+// Parse normalizes user input. Errors are of type *CodeError. It is idempotent: parsing either form
+// again yields the same Folded.
 func (r CodeRules) Parse(raw string) (Code, error) {
 	if r.Version != CodeRulesVersion {
 		return Code{}, codeErrors[CodeRulesUnknown]
@@ -41,8 +40,7 @@ func (r CodeRules) Parse(raw string) (Code, error) {
 	return r.parseUnicode(raw)
 }
 
-// ParseNew is Parse for a code that is about to be issued: it also refuses the
-// reserved words.
+// ParseNew is like Parse but also rejects reserved words. Use it when issuing a code.
 func (r CodeRules) ParseNew(raw string) (Code, error) {
 	code, err := r.Parse(raw)
 	if err != nil {
@@ -54,9 +52,8 @@ func (r CodeRules) ParseNew(raw string) (Code, error) {
 	return code, nil
 }
 
-// AppendFolded appends the folded form of raw to dst, which must not overlap it.
-// This is the form for the hot path: for ASCII, and with room in dst, nothing is
-// allocated and no table is read. On an error dst comes back as it was.
+// AppendFolded appends the folded form of raw to dst, which must not overlap it. For ASCII it needs
+// no tables and allocates only to grow dst. On error it returns dst unchanged.
 func (r CodeRules) AppendFolded(dst, raw []byte) ([]byte, error) {
 	if r.Version != CodeRulesVersion {
 		return dst, codeErrors[CodeRulesUnknown]
@@ -80,11 +77,9 @@ func (r CodeRules) AppendFolded(dst, raw []byte) ([]byte, error) {
 	return dst, nil
 }
 
-// text is what both forms of a code's bytes share.
 type text interface{ ~string | ~[]byte }
 
-// trimASCII cuts white space of ASCII from both ends. It reports false when a
-// byte above ASCII is met: then the tables have to say what it is.
+// trimASCII trims ASCII white space. It returns false for non-ASCII input.
 func trimASCII[T text](raw T) (T, bool) {
 	for i := range len(raw) {
 		if raw[i] >= 0x80 {
@@ -101,8 +96,7 @@ func trimASCII[T text](raw T) (T, bool) {
 	return raw[start:end], true
 }
 
-// checkASCII refuses trimmed ASCII that is no code, for the same reason for which
-// parseUnicode would.
+// checkASCII validates trimmed ASCII, returning the same errors as parseUnicode.
 func checkASCII[T text](text T) error {
 	if len(text) == 0 {
 		return codeErrors[CodeEmpty]
@@ -121,7 +115,7 @@ func checkASCII[T text](text T) error {
 	return nil
 }
 
-// foldASCII gives back text itself when there is nothing to fold.
+// foldASCII does not allocate if there is nothing to fold.
 func (r CodeRules) foldASCII(text string) string {
 	if !r.Fold {
 		return text
@@ -147,7 +141,7 @@ func lowerASCII(b []byte) {
 // isSpaceASCII is White_Space below 0x80: tab to carriage return, and space.
 func isSpaceASCII(c byte) bool { return c == ' ' || (c >= 0x09 && c <= 0x0d) }
 
-// CodeReason says why a text is no code.
+// CodeReason is the reason that a code is invalid.
 type CodeReason uint8
 
 const (
@@ -162,7 +156,7 @@ const (
 	CodeRulesUnknown                       // the project's rules are of a later version
 )
 
-// CodeError is a text that is no code. Errors of one reason are one value.
+// CodeError reports an invalid code. There is one shared value per reason.
 type CodeError struct{ Reason CodeReason }
 
 // Key is the documented error key.
@@ -192,7 +186,7 @@ func (e *CodeError) Error() string {
 	return "the code is invalid"
 }
 
-// codeErrors has the one value of each reason, so refusing allocates nothing.
+// codeErrors is preallocated, so that rejecting a code does not allocate.
 var codeErrors = [...]*CodeError{
 	CodeEmpty:        {CodeEmpty},
 	CodeTooLong:      {CodeTooLong},
@@ -205,27 +199,24 @@ var codeErrors = [...]*CodeError{
 	CodeRulesUnknown: {CodeRulesUnknown},
 }
 
-// reservedWords are what any version of the API calls an action on vouchers, as its
-// paths write it. POST /v1/vouchers/{code} takes the last word of a path for a code, so
-// that a client of another version, or one whose code is empty, would make a live code
-// by asking for an action: publish, worth a gift card, for whoever tries it.
+// reservedWords are the voucher actions in the paths of any API version. POST /v1/vouchers/{code}
+// would otherwise create a guessable code such as "publish" when a client uses another version or
+// an empty code.
 var reservedWords = [...]string{
 	"async", "balance", "bulk", "disable", "enable", "export", "import", "importCSV", "metadata",
 	"publications", "publish", "qualification", "redemption", "redemptions", "rollback", "sessions",
 	"timeline", "transactions", "usage", "validate",
 }
 
-// reservedBytesMax is the longest of them, should each letter be one of three bytes that
-// folds to ASCII.
+// reservedBytesMax allows for three-byte letters that fold to ASCII.
 const reservedBytesMax = 3 * len("qualification")
 
-// ReservedWords are the texts that no new code may have, in any letter case. Releases
-// before this list was whole have issued some of them.
+// ReservedWords returns the words that new codes may not equal in any letter case. Earlier releases
+// may have issued some of them.
 func ReservedWords() []string { return slices.Clone(reservedWords[:]) }
 
-// Reserved reports one of them, whatever its letter case, also where the project tells
-// that apart: who reads PUBLISH takes it for the same word. A path of one or two dots
-// does not survive the clients that tidy up addresses.
+// Reserved reports whether c is a reserved word, ignoring case even in case-sensitive projects. "."
+// and ".." are reserved because clients normalize them out of URLs.
 func (c Code) Reserved() bool {
 	if len(c.Issued) > reservedBytesMax {
 		return false

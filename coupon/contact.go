@@ -2,14 +2,12 @@ package coupon
 
 import "strings"
 
-// E-mail addresses and phone numbers are names of customers: what is written in two ways
-// and reaches the same person must give the same text, whose keyed hash is stored. So a
-// change of these rules makes customers strangers; the golden test holds them.
+// Email addresses and phone numbers identify customers by a keyed hash of their normalized form.
+// Changing the normalization would orphan existing customers, so a golden test pins it.
 
-// EmailName is an address as it is compared: trimmed, in NFC, without regard to letter
-// case. With mailbox it is where the mail ends up: what stands behind a plus sign is a
-// tag, and Gmail ignores dots. It is empty for a text that is no address, such as "none":
-// many would share that one.
+// EmailName normalizes an email address: trimmed, NFC and case-folded. With mailbox it also removes
+// plus tags and, for Gmail, dots. It returns "" for non-addresses such as "none", which many
+// customers would share.
 func EmailName(raw string, mailbox bool) string {
 	code, err := DefaultCodeRules().Parse(raw)
 	if err != nil {
@@ -43,17 +41,16 @@ func deliveredTo(local, domain string) (string, string) {
 	return local, domain
 }
 
-// phoneDigitsMin and phoneDigitsMax bound an international number with the code of its
-// country: Niue has three digits and four, and E.164 ends at fifteen.
+// Digits of an international number, including the country code: 7 in Niue, and at most 15 by
+// E.164.
 const (
 	phoneDigitsMin = 7
 	phoneDigitsMax = 15
 )
 
-// PhoneName is a phone number as it is compared: a plus sign and the digits of the
-// international number, which begins with "+" or "00". It is empty for everything else: a
-// number without the code of its country is another one in each country, and would make one
-// customer of strangers. One digit over and over is what people type to get on.
+// PhoneName normalizes a number starting with "+" or "00" to a plus sign and digits. It returns ""
+// for anything else, including national numbers, which are ambiguous, and placeholders of one
+// repeated digit.
 func PhoneName(raw string) string {
 	raw = strings.TrimSpace(raw)
 	number, abroad := strings.CutPrefix(raw, "+")
@@ -62,7 +59,7 @@ func PhoneName(raw string) string {
 			return ""
 		}
 	}
-	number = strings.Replace(number, "(0)", "", 1) // +44 (0)20: the zero is for calls at home
+	number = strings.Replace(number, "(0)", "", 1) // trunk prefix, as in +44 (0)20
 	digits := make([]byte, 0, phoneDigitsMax)
 	for _, c := range number {
 		switch {

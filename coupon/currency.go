@@ -7,31 +7,28 @@ import (
 	"strconv"
 )
 
-// Currency is a currency of ISO 4217 as its numeric code, which is also its form
-// in the log; zero means none. The table of currencies is a copy kept here (see
-// currency_table.go): a replica that knew another exponent would decide another
-// amount, so an entry, once released, never changes and never goes.
+// Currency is an ISO 4217 numeric code, as stored in the log; zero means none. The currency table
+// is embedded and append-only, because replicas must agree on exponents.
 type Currency uint16
 
 // NoCurrency is the absence of a currency.
 const NoCurrency Currency = 0
 
-// Points is what a loyalty card holds, where a gift card has its currency. It is above
-// every number that ISO 4217 can give, and has no text: so no order and no price is
-// ever in points.
+// Points is the currency of loyalty cards. It is outside ISO 4217 and has no letter code, so orders
+// and prices cannot use it.
 const Points Currency = 1000
 
-// ErrCurrency means that a text is no currency code of ISO 4217.
+// ErrCurrency reports an unknown currency code.
 var ErrCurrency = errors.New("not an ISO 4217 currency code")
 
-// currencyRow is one currency of the table, which is in order of its code.
+// currencyRow is an entry of the currency table, which is sorted by code.
 type currencyRow struct {
 	code    string // three letters
 	numeric uint16
 	digits  uint8 // minor units are 10^-digits
 }
 
-// ParseCurrency reads three letters, in either case as people write them.
+// ParseCurrency parses a three-letter code, ignoring case.
 func ParseCurrency(text string) (Currency, error) {
 	if len(text) != 3 {
 		return NoCurrency, ErrCurrency
@@ -68,8 +65,7 @@ func (c Currency) Exponent() int {
 	return int(row.digits)
 }
 
-// Coin is the smallest amount that people pay, in minor units: a forint has a hundred fillér, and there is no coin of less
-// than a forint. It is 1 for most currencies.
+// Coin returns the smallest payable amount in minor units: 100 for HUF and TWD, otherwise 1.
 func (c Currency) Coin() int64 {
 	switch c {
 	case 348, 901: // HUF, TWD
@@ -93,8 +89,7 @@ func (c Currency) Decimal(minor int64) string {
 	return fmt.Sprintf("%s%d.%0*d", sign, amount/unit, digits, amount%unit)
 }
 
-// currencyByNumeric walks the table: it is short, and only texts for people and
-// the check of a restored record come this way.
+// currencyByNumeric scans linearly, since the table is short and this is off the hot path.
 func currencyByNumeric(numeric uint16) (currencyRow, bool) {
 	for i := range currencyTable {
 		if currencyTable[i].numeric == numeric {

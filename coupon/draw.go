@@ -5,18 +5,15 @@ import (
 	"io"
 )
 
-// drawRoundsMax bounds the rounds of rejection in one draw. Each leaves less
-// than half of what was open, so a real source has never needed more than a
-// dozen; one that always returns the same byte ends here.
+// drawRoundsMax bounds rejection sampling, to detect a broken source. Each round rejects under half
+// on average, so about a dozen suffice.
 const drawRoundsMax = 64
 
-// Draw appends one code of the pattern to dst. random must be crypto/rand's
-// reader wherever codes are worth money. A character is taken from a byte only
-// below the largest multiple of the charset's size, so each is equally likely:
-// a plain remainder would favour the first ones.
+// Draw appends a random code to dst. random must be cryptographically secure if codes have value.
+// Rejection sampling avoids modulo bias.
 //
-// The code may exist already or be a reserved word: the caller passes it through
-// ParseNew and draws again. On an error dst comes back as it was.
+// The code may be reserved or already exist, so the caller must check it with ParseNew and retry.
+// On error, dst is returned unchanged.
 func (p *CodePattern) Draw(random io.Reader, dst []byte) ([]byte, error) {
 	drawn, err := p.drawCharacters(random)
 	if err != nil {
@@ -32,7 +29,6 @@ func (p *CodePattern) Draw(random io.Reader, dst []byte) ([]byte, error) {
 	return append(dst, p.literals[len(drawn)]...), nil
 }
 
-// drawCharacters draws the random characters alone.
 func (p *CodePattern) drawCharacters(random io.Reader) ([]byte, error) {
 	size := len(p.charset)
 	limit := 256 - 256%size

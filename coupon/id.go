@@ -2,17 +2,15 @@ package coupon
 
 import "encoding/binary"
 
-// An ID names something that lives in a slot: the slot says where to look, the
-// sequence which one. It is assigned once, inside the log, and never reused.
+// An ID identifies an object by slot and sequence. It is assigned by the state machine and never
+// reused.
 //
-// Its public text is a prefix and 16 characters of lower-case Crockford base32
-// over 80 bits:
+// Its public form is a prefix and 80 bits as 16 characters of lower-case Crockford base32:
 //
 //	version 4 | slot 12 | permuted( sequence 48 | check 16 )
 //
-// The check is keyed and covers prefix, version, slot and sequence: a made-up id
-// is refused before anything is looked up. The permutation is keyed too, so ids
-// show neither the order nor the number of what was created.
+// The keyed check covers all other parts, so forged IDs are rejected without a lookup. The keyed
+// permutation hides creation order and counts.
 type ID struct {
 	Slot uint16 // < Slots
 	Seq  uint64 // ≤ SeqMax
@@ -45,8 +43,7 @@ const (
 	PrefixHolder      = "rh_"
 	PrefixImport      = "imp_"
 	PrefixEvent       = "ev_"
-	// PrefixCatalogEvent keeps the numbers of the catalog's events apart from the
-	// slots and sequences of the others.
+	// PrefixCatalogEvent separates catalog event IDs from shard event IDs.
 	PrefixCatalogEvent = "evc_"
 
 	PrefixValidationRule = "val_"
@@ -98,11 +95,10 @@ const (
 const (
 	idVersion     = 1
 	idChars       = 16
-	idPrefixBytes = 8 // the longest prefix; a row in the test holds it
+	idPrefixBytes = 8 // longest prefix; checked by a test
 )
 
-// AppendID appends the public text of id to dst. It panics when a part is out of
-// range: numbers come from Apply, so that would be our own mistake.
+// AppendID appends the public form of id to dst. It panics if id is out of range.
 func (s *Secret) AppendID(dst []byte, prefix string, id ID) []byte {
 	if id.Slot >= Slots || id.Seq > SeqMax {
 		panic("coupon: id out of range")
@@ -118,8 +114,7 @@ func (s *Secret) FormatID(prefix string, id ID) string {
 	return string(s.AppendID(stack[:0], prefix, id))
 }
 
-// ParseID reads an id of the given kind. It reports false for everything that
-// FormatID did not make with this secret and prefix, letter case included.
+// ParseID parses an ID. It accepts only the exact output of FormatID with this secret and prefix.
 func (s *Secret) ParseID(prefix, text string) (ID, bool) {
 	top, low, ok := readForm(prefix, text)
 	if !ok {
@@ -133,8 +128,8 @@ func (s *Secret) ParseID(prefix, text string) (ID, bool) {
 	return ID{Slot: top & (Slots - 1), Seq: seq}, true
 }
 
-// HasIDForm says whether a text looks like an id of the given kind. Whether it is one takes the
-// secret.
+// HasIDForm reports whether text is syntactically an ID with the prefix. It does not verify the
+// check.
 func HasIDForm(prefix, text string) bool {
 	_, _, ok := readForm(prefix, text)
 	return ok
@@ -148,8 +143,7 @@ func readForm(prefix, text string) (top uint16, low uint64, ok bool) {
 	return top, low, ok && top>>slotBits == idVersion
 }
 
-// FormatCatalogID is the id of something in the catalog: the index of the log
-// entry that created it stands in place of slot and sequence, in the same form.
+// FormatCatalogID formats a catalog index as an ID.
 func (s *Secret) FormatCatalogID(prefix string, index uint64) string {
 	if index > CatalogIndexMax {
 		panic("coupon: catalog index out of range")
@@ -157,15 +151,14 @@ func (s *Secret) FormatCatalogID(prefix string, index uint64) string {
 	return s.FormatID(prefix, ID{Slot: uint16(index >> 48), Seq: index & SeqMax})
 }
 
-// ParseCatalogID reads what FormatCatalogID made, and nothing else.
+// ParseCatalogID is the inverse of FormatCatalogID.
 func (s *Secret) ParseCatalogID(prefix, text string) (uint64, bool) {
 	id, ok := s.ParseID(prefix, text)
 	return uint64(id.Slot)<<48 | id.Seq, ok
 }
 
-// AppendRandomID appends an id of the same look for what is named but never
-// looked up by its id: requests, sessions, validations. The 80 bits come from
-// the caller's source of chance. ParseID refuses it, but for one in a million.
+// AppendRandomID appends 80 random bits in the form of an ID, for objects that are never looked up.
+// ParseID accepts about one in a million.
 //
 // Deprecated: Scrip makes no such ids any more.
 func AppendRandomID(dst []byte, prefix string, random [10]byte) []byte {
@@ -173,7 +166,7 @@ func AppendRandomID(dst []byte, prefix string, random [10]byte) []byte {
 	return appendBase32(append(dst, prefix...), top, binary.BigEndian.Uint64(random[2:]))
 }
 
-// idCheck16 is the part of an id that outsiders cannot compute.
+// idCheck16 returns the keyed check of an ID.
 func (s *Secret) idCheck16(prefix string, top uint16, seq uint64) uint16 {
 	var stack [10 + 2*idPrefixBytes]byte
 	binary.LittleEndian.PutUint16(stack[:2], top)
@@ -181,10 +174,8 @@ func (s *Secret) idCheck16(prefix string, top uint16, seq uint64) uint16 {
 	return uint16(s.idCheck.sum64(append(stack[:10], prefix...)))
 }
 
-// permuteRounds: a Feistel network over two 32-bit halves whose round function
-// is a keyed pseudo-random function hides everything from three rounds on
-// against single guesses and, from six, against whoever has collected about as
-// many ids as there are halves, 2^32 (Luby and Rackoff 1988, Patarin 2004).
+// permuteRounds is the depth of the Feistel network. Three rounds resist a few queries; six resist
+// about 2^32 known IDs (Luby and Rackoff 1988, Patarin 2004).
 const permuteRounds = 6
 
 // permute is a bijection of 64 bits for each value of top.
@@ -228,9 +219,7 @@ func appendBase32(dst []byte, top uint16, low uint64) []byte {
 	return dst
 }
 
-// parseBase32 reads 16 characters back. Only the canonical form is taken:
-// Crockford's reading of upper-case or look-alike letters would give one thing
-// several names.
+// parseBase32 accepts only the canonical form, so that each ID has one spelling.
 func parseBase32(text string) (top uint16, low uint64, ok bool) {
 	var hi, lo uint64
 	for i := range idChars {

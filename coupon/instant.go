@@ -6,8 +6,8 @@ import (
 	"strconv"
 )
 
-// Times are unix milliseconds in an int64, everywhere between the API's text and
-// the disk. A window's missing end is one of the two values below.
+// Times are Unix milliseconds in an int64. SinceEver and ForEver are the ends of an unbounded
+// interval.
 const (
 	SinceEver  int64 = math.MinInt64 // no start
 	ForEver    int64 = math.MaxInt64 // no end
@@ -15,7 +15,7 @@ const (
 	InstantMax int64 = 253402300799999 // InstantMin to InstantMax is what RFC 3339 can write: years 0001 to 9999
 )
 
-// Errors of ParseInstant, each with what to write instead.
+// Errors returned by ParseInstant.
 var (
 	ErrInstantSyntax   = errors.New("invalid timestamp: use RFC 3339, such as 2026-01-02T03:04:05.678Z")
 	ErrInstantDateOnly = errors.New("the timestamp has only a date: add the time and offset, such as 2026-01-02T23:59:59.999+01:00")
@@ -30,10 +30,8 @@ const (
 	millisPerDay    = 24 * millisPerHour
 )
 
-// ParseInstant reads RFC 3339 with any offset. It drops everything below a
-// millisecond, so "until 23:59:59.9999" ends no later than it
-// says. A date alone and a time without offset are refused: whoever reads them
-// has to guess a zone, and ends a campaign hours early.
+// ParseInstant parses RFC 3339, truncating to milliseconds. It rejects a bare date or a missing
+// offset, since guessing the zone could expire a campaign early.
 func ParseInstant(text string) (int64, error) {
 	p := instantParser{text: text}
 	year := p.number(4)
@@ -92,7 +90,7 @@ func FormatInstant(instant int64) string {
 	return string(AppendInstant(stack[:0], instant))
 }
 
-// instantParser walks over the text; after the first surprise it stays failed.
+// instantParser scans a timestamp. Failure is sticky.
 type instantParser struct {
 	text   string
 	pos    int
@@ -106,7 +104,6 @@ func (p *instantParser) peek() byte {
 	return 0
 }
 
-// number reads exactly so many digits.
 func (p *instantParser) number(digits int) (value int64) {
 	for range digits {
 		c := p.peek()

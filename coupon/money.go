@@ -13,7 +13,7 @@ const AmountMax = IntMax
 // ErrAmountRange means that an amount is negative or above AmountMax.
 var ErrAmountRange = errors.New("amount out of range")
 
-// CheckAmount refuses what is no amount of an order or a balance.
+// CheckAmount returns ErrAmountRange unless amount is in [0, AmountMax].
 func CheckAmount(amount int64) error {
 	if amount < 0 || amount > AmountMax {
 		return ErrAmountRange
@@ -21,7 +21,7 @@ func CheckAmount(amount int64) error {
 	return nil
 }
 
-// AddAmounts returns a + b and whether both and the sum are amounts.
+// AddAmounts returns a + b and whether the operands and sum are valid amounts.
 //
 // Deprecated: use AddExact and CheckAmount.
 func AddAmounts(a, b int64) (int64, bool) {
@@ -29,7 +29,7 @@ func AddAmounts(a, b int64) (int64, bool) {
 	return sum, fits && a >= 0 && b >= 0 && sum <= AmountMax
 }
 
-// MulAmount returns price × quantity and whether all three are amounts.
+// MulAmount returns price × quantity and whether it is a valid amount with non-negative operands.
 func MulAmount(price, quantity int64) (int64, bool) {
 	product, fits := MulExact(price, quantity)
 	return product, fits && price >= 0 && quantity >= 0 && product <= AmountMax
@@ -53,7 +53,7 @@ func MulDiv(a, b, c int64) (quotient, remainder int64, ok bool) {
 	return int64(q), int64(r), true
 }
 
-// MulDivHalfUp is MulDiv rounded to the nearest, a half upward.
+// MulDivHalfUp is like MulDiv but rounds half up.
 func MulDivHalfUp(a, b, c int64) (int64, bool) {
 	q, r, ok := MulDiv(a, b, c)
 	if ok && r >= c-r {
@@ -65,7 +65,7 @@ func MulDivHalfUp(a, b, c int64) (int64, bool) {
 // Percent is hundredths of a percent: 1250 is 12.5 %.
 type Percent int32
 
-// PercentMax is one hundred percent; a discount above it would owe the customer.
+// PercentMax is 100%.
 const PercentMax Percent = 100 * 100
 
 // ParsePercent reads a JSON number from 0 to 100 with at most two decimals that

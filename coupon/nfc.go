@@ -2,13 +2,11 @@ package coupon
 
 import "sort"
 
-// nfdExpansionMax is the most code points that one decomposes to (U+1F82 and
-// its kind); a test holds it against the table.
+// nfdExpansionMax is the longest canonical decomposition (U+1F82, for example). A test checks it.
 const nfdExpansionMax = 4
 
-// codePointsTyped is how many code points a code may have before it is composed.
-// Composing never makes one of more than four, so what is longer is too long also
-// afterwards; checking it first bounds the work.
+// codePointsTyped bounds the input before composition, to limit work. Longer input cannot compose
+// to a valid length.
 const codePointsTyped = CodePointsMax * nfdExpansionMax
 
 // nfc is normalisation form C of Unicode Standard Annex #15: decompose, put

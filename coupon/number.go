@@ -5,15 +5,15 @@ import (
 	"math"
 )
 
-// Errors of ParseDecimal and ParseInt. All mean: the request is invalid.
+// Errors returned by ParseDecimal and ParseInt.
 var (
 	ErrNumberSyntax  = errors.New("not a JSON number")
 	ErrNumberInexact = errors.New("not an integer in minor units")
 	ErrNumberRange   = errors.New("number out of range")
 )
 
-// IntMax is the largest integer that the API takes or gives: above it a client
-// that reads JSON numbers as doubles would see another number.
+// IntMax is the largest integer in the API. Clients that parse JSON numbers as doubles lose
+// precision above it.
 const IntMax = 1<<53 - 1
 
 // ParseInt reads a JSON number that is exactly an integer: 10, 10.0 and 1e1 are
@@ -21,15 +21,13 @@ const IntMax = 1<<53 - 1
 // ErrNumberRange. No float is involved, so no digit is lost on the way.
 func ParseInt(text []byte) (int64, error) { return ParseDecimal(text, 0) }
 
-// exponentMax is where an exponent stops growing while it is read. It is beyond
-// what the digits of any body could make up for.
+// exponentMax saturates a parsed exponent. No request has enough digits to offset it.
 const exponentMax = 1 << 40
 
 // intDigitsMax is the number of digits of IntMax.
 const intDigitsMax = 16
 
-// ParseDecimal is ParseInt for a number with so many decimals, in units of the last: with
-// two, 12.5 is 1250.
+// ParseDecimal is like ParseInt but scales by 10^decimals: with two, 12.5 is 1250.
 func ParseDecimal(text []byte, decimals int) (int64, error) {
 	d, ok := scanDecimal(text)
 	if !ok {
@@ -98,7 +96,7 @@ func (d *decimal) takeDigits(text []byte) (taken int) {
 			continue
 		}
 		if d.digits == 0 {
-			d.zeros = 0 // they lead, and say nothing
+			d.zeros = 0 // leading zeros
 		}
 		if d.digits += d.zeros + 1; d.digits <= intDigitsMax {
 			d.value = d.value*pow10(int(d.zeros+1)) + int64(text[taken]-'0')

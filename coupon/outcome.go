@@ -2,15 +2,13 @@ package coupon
 
 import "strconv"
 
-// Outcome is what became of a request that was understood: a success or the
-// first refusal that applies, in the one order that every part of Scrip keeps
-// (P6). The numbers are part of the log format and of metrics: never renumber,
-// only append; the order of precedence is the order of refusals below. The comments
-// are the reasons that docs/errors/README.md gives.
+// Outcome is the result of a valid request: success, or the first decline in order of Precedence
+// (P6). The values are persisted in the log and used in metrics; only append. The comments of the
+// constants are published in docs/errors/README.md.
 type Outcome uint16
 
 const (
-	// OK: done, durable, and the ids and amounts in the answer are final.
+	// OK means that the change is durable and its IDs and amounts are final.
 	OK Outcome = 0
 
 	NotFound            Outcome = 1  // no such code
@@ -29,58 +27,54 @@ const (
 	QuantityExceeded    Outcome = 14 // a usage limit is reached
 	GiftAmountExceeded  Outcome = 15 // the card is empty or its balance is too low
 	LockedBySession     Outcome = 16 // the remaining uses are reserved
-	AlreadyRolledBack   Outcome = 17 // nothing of the redemption is left to give back
+	AlreadyRolledBack   Outcome = 17 // the redemption is already fully rolled back
 	DuplicateFound      Outcome = 18 // the code, campaign or alias exists
 	KeyConflict         Outcome = 19 // the idempotency key was used for a different request; an identical retry always returns the original response
 	InvalidAmount       Outcome = 20 // a balance change that would go below zero or overflow
 	InvalidRollback     Outcome = 21 // a rollback above what is left, or outside the window
 	ResourceNotFound    Outcome = 22 // a referenced resource does not exist
-	CodeBlocked         Outcome = 23 // a deleted code whose receipts are still remembered
+	CodeBlocked         Outcome = 23 // a deleted code still has live idempotency receipts
 	CapacityExceeded    Outcome = 24 // the memory for records is full
 	BudgetExceeded      Outcome = 25 // the remaining budget is too low
 	PointsExceeded      Outcome = 26 // the card has too few points
-	LastKey             Outcome = 27 // without the key nobody would have the rights that it has
+	LastKey             Outcome = 27 // no other API key has this role
 	ReferrerRedeems     Outcome = 28 // customers cannot redeem their own referral code
 	NoEffect            Outcome = 29 // the code would not reduce the order total
 	PINRequired         Outcome = 30 // the PIN is missing
 	PINWait             Outcome = 31 // the card is locked after incorrect PINs
 	WrongPIN            Outcome = 32 // the PIN is incorrect
 
-	// The answers below never leave the engine: it acts on them and asks again.
+	// The remaining outcomes are internal. The engine handles them by retrying.
 
-	TooLate    Outcome = 64 // stamped after not_after: not done, and it never will be (P5)
+	TooLate    Outcome = 64 // past its deadline; never applied (P5)
 	Stale      Outcome = 65 // evaluated before a fence was raised (P7)
 	Reevaluate Outcome = 66 // outside the interval or the basis it was evaluated for (P9)
 	Moved      Outcome = 67 // the slot is not owned here
-	LookAgain  Outcome = 68 // looked through an older archive of the journal
+	LookAgain  Outcome = 68 // the proposer's lookup is out of date
 )
 
-// outcomeRow is what the world is told about one outcome.
 type outcomeRow struct {
 	outcome Outcome
 	name    string // unique; the label in metrics and logs
 	key     string // documented error key; two outcomes may share one
 	status  int    // HTTP
-	message string // for people; details come from the caller
+	message string // human-readable; the caller adds details
 }
 
-// refusals is the one place where a refusal gets its key, its status and its text, and
-// its place among the others: the winner is above (P6). What belongs to creating comes
-// before what belongs to using, what belongs to giving back after it.
+// refusals defines each decline's key, status and message, in order of precedence (P6): creation,
+// then redemption, then rollback.
 //
-// To add a refusal:
+// To add a decline:
 //
-//  1. Append its number above, with the reason as its comment, and its row here.
-//  2. wire/keys.go: the constant of its key, for programs that branch on it.
-//  3. shard/check.go: a check at the same place in the order. It decides by the state of
-//     the code; a refusal that depends on the request or the campaign is found in
-//     engine/internal/offers/evaluate.go, and the check tells it.
-//  4. engine/internal/offers/refuse.go: the details of an answer, if there is more to say.
-//  5. docs/errors/KEY.md: when it comes and what to do. `go generate ./...` brings the
-//     row into the tables of docs/errors/README.md.
+//   - Append its constant above, with the reason as its comment, and add its row here.
+//   - Add its key to wire/keys.go.
+//   - Add a check at the same position in shard/check.go. Declines that depend on the request or
+//     campaign are found by the engine's evaluation and reported by that check.
+//   - Add any response details where the engine renders declines.
+//   - Write docs/errors/KEY.md and run `go generate ./...`.
 //
-// The tests of coupon, shard and wire name each place that was forgotten; then
-// `go test ./coupon -rewrite` notes the new row.
+// The tests of coupon, shard and wire report missing steps. Finally, run `go test ./coupon
+// -rewrite`.
 var refusals = [...]outcomeRow{
 	{KeyConflict, "idempotency_key_conflict", "idempotency_key_conflict", 409, "The idempotency key was used for another request."},
 	{NotFound, "not_found", "not_found", 404, "There is no such resource."},
@@ -116,8 +110,7 @@ var refusals = [...]outcomeRow{
 	{CapacityExceeded, "capacity", "capacity", 503, "The server has reached a capacity limit."},
 }
 
-// others are the outcomes that refuse nothing. An internal one that reaches a caller is
-// our mistake.
+// others holds OK and the internal outcomes, which must never reach a caller.
 var others = [...]outcomeRow{
 	{OK, "ok", "", 200, "Done."},
 	{TooLate, "too_late", "", 500, "The command expired and was not applied."},
@@ -127,8 +120,7 @@ var others = [...]outcomeRow{
 	{LookAgain, "look_again", "", 500, "The command was looked up through an older part of the journal."},
 }
 
-// Precedence returns every refusal in the order of P6, the winner first. The
-// slice is the caller's.
+// Precedence returns a new slice of all declines, highest precedence first (P6).
 func Precedence() []Outcome {
 	order := make([]Outcome, len(refusals))
 	for i := range refusals {
@@ -137,8 +129,7 @@ func Precedence() []Outcome {
 	return order
 }
 
-// Before reports whether o is told rather than p when both apply. OK and the
-// internal outcomes have no place in the order and are before nothing.
+// Before reports whether o takes precedence over p. OK and internal outcomes precede nothing.
 func (o Outcome) Before(p Outcome) bool {
 	for i := range refusals {
 		if refusals[i].outcome == p {
@@ -151,8 +142,7 @@ func (o Outcome) Before(p Outcome) bool {
 	return false
 }
 
-// RefusalOf returns the refusal that is told under a key, the first of those that share
-// it, and whether there is one.
+// RefusalOf returns the first decline with an error key, if any.
 func RefusalOf(key string) (Outcome, bool) {
 	for i := range refusals {
 		if refusals[i].key == key {
@@ -162,7 +152,7 @@ func RefusalOf(key string) (Outcome, bool) {
 	return OK, false
 }
 
-// String is the outcome's own name, unique, in the form used as a metric label.
+// String returns the unique name used as a metric label.
 func (o Outcome) String() string {
 	if row := o.row(); row != nil {
 		return row.name
@@ -179,8 +169,7 @@ func (o Outcome) Key() string {
 	return ""
 }
 
-// HTTPStatus is the status of the answer. Internal outcomes give 500: one that
-// reaches a caller is our mistake, and so is one that is not in the table.
+// HTTPStatus returns the response status. It is 500 for internal and unknown outcomes.
 func (o Outcome) HTTPStatus() int {
 	if row := o.row(); row != nil {
 		return row.status
@@ -188,7 +177,7 @@ func (o Outcome) HTTPStatus() int {
 	return 500
 }
 
-// Message is the text of the answer.
+// Message returns the human-readable message.
 func (o Outcome) Message() string {
 	if row := o.row(); row != nil {
 		return row.message
@@ -196,21 +185,19 @@ func (o Outcome) Message() string {
 	return ""
 }
 
-// Internal reports whether the engine acts on o and asks again, so that no
-// caller ever sees it.
+// Internal reports whether the engine handles o by retrying instead of returning it.
 func (o Outcome) Internal() bool { return o >= TooLate }
 
-// OfPIN reports a refusal of somebody who has not shown that the card is theirs.
+// OfPIN reports whether o is a PIN decline.
 func (o Outcome) OfPIN() bool { return o == PINRequired || o == PINWait || o == WrongPIN }
 
-// Final reports whether o is an answer for the caller: a success or a refusal.
+// Final reports whether o is a success or a decline.
 func (o Outcome) Final() bool { return o == OK || o.Refused() }
 
-// Refused reports whether o is final and not a success.
+// Refused reports whether o is a decline.
 func (o Outcome) Refused() bool { return o != OK && !o.Internal() && o.row() != nil }
 
-// row returns nil for a number without a row, which a program meets when the log comes
-// from a later version.
+// row returns nil for an unknown outcome, such as one from a newer version.
 func (o Outcome) row() *outcomeRow {
 	if o == OK || o.Internal() {
 		for i := range others {

@@ -8,22 +8,20 @@ import (
 	"unicode/utf8"
 )
 
-// DefaultCharset has no characters that are taken for one another when read from
-// paper: no 0 and O, no 1, I and L.
+// DefaultCharset omits the easily confused characters 0, O, 1, I and L.
 const DefaultCharset = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 
-// PatternMark stands for one random character in CodeConfig.Pattern.
+// PatternMark is the placeholder for a random character in CodeConfig.Pattern.
 const PatternMark = '#'
 
-// CodeConfig is how generated codes look, as a request says it. Zero values mean
-// the default. Pattern, when given, overrides Length; Prefix and Postfix stand
-// around either.
+// CodeConfig describes generated codes. Zero values select defaults. Pattern overrides Length;
+// Prefix and Postfix apply to both.
 type CodeConfig struct {
 	Length  int    // random characters, without prefix and postfix
 	Charset string // printable ASCII without space; characters equal under the rules count once
 	Prefix  string
 	Postfix string
-	Pattern string // PatternMark is a random character, all else stands for itself
+	Pattern string // literal except for PatternMark
 	// CheckCharacter computes the last random character from the others; see pattern_check.go.
 	CheckCharacter bool
 }
@@ -32,13 +30,12 @@ type CodeConfig struct {
 // immutable and safe for concurrent use.
 type CodePattern struct {
 	charset  string   // distinct under the rules, at least two
-	literals []string // literals[i] stands before the i-th random character, the last one at the end
-	check    bool     // the last of these characters is computed
+	literals []string // literals[i] precedes the i-th random character; the last is the suffix
+	check    bool     // the last random position is a check character
 }
 
-// Compile checks a configuration. The error is always a *PatternError. Every
-// code that the result draws parses under rules to exactly itself, and two draws
-// are equal as codes only when they are equal as texts.
+// Compile validates c, returning a *PatternError on failure. Generated codes parse to themselves
+// under rules, and distinct texts are distinct codes.
 func (c CodeConfig) Compile(rules CodeRules) (*CodePattern, error) {
 	charset, err := compileCharset(c.Charset, rules)
 	if err != nil {
@@ -100,8 +97,7 @@ func (c CodeConfig) template() ([]patternPiece, error) {
 		patternPiece{field: fieldPostfix, text: c.Postfix}), nil
 }
 
-// compileCharset keeps one of the characters that are equal under the rules:
-// drawing both would make some codes likelier than others.
+// compileCharset removes characters that are duplicates under rules, which would bias the codes.
 func compileCharset(charset string, rules CodeRules) (string, error) {
 	if charset == "" {
 		charset = DefaultCharset
@@ -124,9 +120,8 @@ func compileCharset(charset string, rules CodeRules) (string, error) {
 	return string(distinct), nil
 }
 
-// compileLiterals gathers what stands between the random characters. A literal
-// that follows a random character may not begin with a combining mark: the mark
-// would join the character, and the code would be of another length or form.
+// compileLiterals collects the text between random characters. It rejects a leading combining mark,
+// which would compose with the preceding character.
 func compileLiterals(template []patternPiece, rules CodeRules) ([]string, error) {
 	var literals []string
 	pending := ""
@@ -153,8 +148,7 @@ func compileLiterals(template []patternPiece, rules CodeRules) ([]string, error)
 	return literals, nil
 }
 
-// checkShape parses one code of the pattern. All others have the same literals
-// and, in place of one ASCII character, another, so they parse as this one does.
+// checkShape parses one sample. Other codes differ only in ASCII characters, so they parse alike.
 func (p *CodePattern) checkShape(rules CodeRules) error {
 	sample := ""
 	for i, literal := range p.literals {
@@ -181,16 +175,15 @@ func (p *CodePattern) Random() int {
 	return len(p.literals) - 1
 }
 
-// Charset is what the random characters are drawn from.
+// Charset returns the deduplicated character set.
 func (p *CodePattern) Charset() string { return p.charset }
 
-// Bits is the size of the space as a power of two.
+// Bits returns the entropy of a code.
 func (p *CodePattern) Bits() float64 {
 	return float64(p.Random()) * math.Log2(float64(len(p.charset)))
 }
 
-// Space is how many codes the pattern can make, and false when that is above
-// 64 bits; the number is then the largest there is.
+// Space returns the number of possible codes, or math.MaxUint64 and false on overflow.
 func (p *CodePattern) Space() (uint64, bool) {
 	space := uint64(1)
 	for range p.Random() {
@@ -203,14 +196,13 @@ func (p *CodePattern) Space() (uint64, bool) {
 	return space, true
 }
 
-// SafeCount is how many codes the pattern may make at most: one in SafeShare.
+// SafeCount returns the maximum number of codes to generate; see SafeShare.
 func (p *CodePattern) SafeCount() uint64 {
 	space, _ := p.Space()
 	return space / SafeShare
 }
 
-// CheckCount refuses more codes than SafeCount with a *PatternError. count is
-// what exists of the pattern already plus what is asked for.
+// CheckCount returns a *PatternError if count, existing plus requested codes, exceeds SafeCount.
 func (p *CodePattern) CheckCount(count uint64) error {
 	if safe := p.SafeCount(); count > safe {
 		return crowdedError(count, safe)
@@ -218,7 +210,7 @@ func (p *CodePattern) CheckCount(count uint64) error {
 	return nil
 }
 
-// The fields of CodeConfig by the names that a request has for them.
+// API field names for PatternError.
 const (
 	fieldLength  = "length"
 	fieldCharset = "charset"
@@ -228,8 +220,7 @@ const (
 	fieldCount   = "vouchers_count"
 )
 
-// PatternError is a configuration from which codes cannot, or should not, be
-// made. Field is the name of the field to change.
+// PatternError reports an invalid or unsafe code configuration and the field to change.
 type PatternError struct {
 	Field  string
 	Reason string
@@ -240,8 +231,7 @@ func (*PatternError) Key() string { return "invalid_code_config" }
 
 func (e *PatternError) Error() string { return e.Field + " " + e.Reason }
 
-// ErrRandomSource means that a source of chance failed or returned what no
-// source of chance returns. Nothing was drawn.
+// ErrRandomSource means that the random source failed or returned implausible output.
 var ErrRandomSource = errors.New("source of random bytes is broken")
 
 func crowdedError(count, safe uint64) error {

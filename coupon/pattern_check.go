@@ -2,14 +2,13 @@ package coupon
 
 import "strings"
 
-// A code may end its random characters with one that is computed from the others, so that a
-// mistyped code is known without a look-up. Characters are numbered from 0 in the order of the
-// charset. From the check character leftwards, every second number is multiplied by the
-// smallest factor above 1 that has no divisor in common with the size of the charset. The sum
-// of all, the check character's included, is a multiple of that size.
+// A check character detects typos without a lookup. Characters are numbered from 0 in charset
+// order. Going left from the check character, every second value is multiplied by the smallest
+// factor above 1 that is coprime with the charset size. The total, including the check character,
+// is a multiple of that size.
 //
-// That finds every wrong character. With a charset of odd size, such as the default, it finds
-// two that changed places, too.
+// This detects any single wrong character and, for odd sizes such as the default, adjacent
+// transpositions.
 
 // checkFactor is the factor of every second character.
 func checkFactor(size int) int {
@@ -41,7 +40,6 @@ func checkSum(numbers []int, size int) int {
 	return sum
 }
 
-// checkCharacter is what follows the random characters.
 func (p *CodePattern) checkCharacter(drawn []byte) byte {
 	numbers := make([]int, len(drawn))
 	for i, c := range drawn {
@@ -51,8 +49,8 @@ func (p *CodePattern) checkCharacter(drawn []byte) byte {
 	return p.charset[(size-checkSum(numbers, size))%size]
 }
 
-// Mistyped reports a text that has the form of the pattern's codes and cannot be one, by its
-// check character. Patterns without one never say so.
+// Mistyped reports whether text has the pattern's shape but fails its check character. It is false
+// for patterns without one.
 func (p *CodePattern) Mistyped(text string, rules CodeRules) bool {
 	if !p.check {
 		return false

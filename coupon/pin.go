@@ -8,32 +8,32 @@ import (
 	"strings"
 )
 
-// PIN is what is kept of the PIN of a card: a hash under a key of the cluster's secret. Each card has a salt of its own,
-// so two cards with one PIN do not look alike. The zero value is no PIN.
+// PIN is the stored form of a card's PIN: a salted hash keyed by the cluster secret. The zero value
+// means no PIN.
 //
-// A PIN is short. Whoever has the secret and this finds it by trying all of them.
+// PINs are short, so anyone with the secret and the hash can recover one by brute force.
 type PIN struct {
 	Hash uint64 // odd
 	Salt uint32
 }
 
-// IsZero reports a card without a PIN.
+// IsZero reports whether there is no PIN.
 func (p PIN) IsZero() bool { return p.Hash == 0 }
 
 const (
-	// PINCharsMin and PINCharsMax bound a PIN. Lists of other systems have 3 to 8 characters.
+	// PINCharsMin and PINCharsMax bound a PIN's length. Other systems use 3 to 8 characters.
 	PINCharsMin = 3
 	PINCharsMax = 16
-	// A drawn PIN has six digits: three tries on each of 1,000 cards open one with a chance of 0.3 %, and of 26 % with four
-	// digits. None begins with a zero, which a spreadsheet would cut off.
+	// Generated PINs have six digits: three guesses on each of 1,000 cards succeed with probability
+	// 0.3%, versus 26% for four digits. They have no leading zero, which spreadsheets would drop.
 	drawnPINFirst = 100_000
 	drawnPINs     = 900_000
 )
 
-// ErrPIN says what a PIN looks like, and never what was given.
+// ErrPIN describes the PIN format without echoing the input.
 var ErrPIN = fmt.Errorf("must have %d to %d digits or letters from A to Z", PINCharsMin, PINCharsMax)
 
-// CheckPIN refuses a text that cannot become a PIN. Case, and spaces around it, do not matter.
+// CheckPIN returns ErrPIN for an invalid PIN. Case and surrounding space are ignored.
 func CheckPIN(text string) error {
 	text = strings.TrimSpace(text)
 	other := func(c rune) bool { return (c < '0' || c > '9') && (c < 'A' || c > 'Z') && (c < 'a' || c > 'z') }
@@ -43,29 +43,29 @@ func CheckPIN(text string) error {
 	return nil
 }
 
-// The first byte of what is hashed under the key of PINs.
+// Domain separation bytes for the PIN key.
 const (
 	pinKept  = 1
 	pinDrawn = 2
 )
 
-// NewPIN is what is kept of a text that CheckPIN has passed. The salt need not be secret.
+// NewPIN hashes a PIN that passed CheckPIN with a new salt, which need not be secret.
 func (s *Secret) NewPIN(text string) PIN { return s.TypedPIN(text, rand.Uint32()) }
 
-// TypedPIN equals the PIN with this salt if the text is that PIN.
+// TypedPIN hashes text with salt, for comparison with a stored PIN.
 func (s *Secret) TypedPIN(text string, salt uint32) PIN {
 	b := binary.LittleEndian.AppendUint32([]byte{pinKept}, salt)
 	return PIN{Hash: s.pins.sum64(append(b, strings.ToUpper(strings.TrimSpace(text))...)) | 1, Salt: salt}
 }
 
-// DrawPIN draws a PIN for a request or a job, which by names. DrawnPIN tells its text.
+// DrawPIN generates a PIN for the request or job identified by by. DrawnPIN recovers its text.
 func (s *Secret) DrawPIN(by Hash) PIN {
 	salt := rand.Uint32()
 	return s.TypedPIN(s.drawnText(by, salt), salt)
 }
 
-// DrawnPIN is the text of a PIN that was drawn by this request or job; false for every other PIN. So a retry is told the
-// PIN again, though it is stored nowhere.
+// DrawnPIN returns the text of a PIN if this request or job generated it. Retries can thus return a
+// PIN that is never stored.
 func (s *Secret) DrawnPIN(by Hash, kept PIN) (string, bool) {
 	text := s.drawnText(by, kept.Salt)
 	if s.TypedPIN(text, kept.Salt) != kept {

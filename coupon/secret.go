@@ -5,22 +5,19 @@ import "log/slog"
 // SecretBytes is the size of the cluster's secret.
 const SecretBytes = 32
 
-// Secret holds the keys under which a cluster places, numbers and remembers
-// things. It is drawn once, when a cluster is born, is part of every backup and
-// never rotated: another secret would put every code into another slot. It keeps
-// outsiders from aiming load at one slot, from making ids and from computing the
-// hash of a customer's address; it does not encrypt anything.
+// Secret holds a cluster's hashing keys. It is generated once, included in backups and never
+// rotated, since it determines each code's slot. It prevents outsiders from targeting a slot,
+// forging IDs or computing customer hashes. It encrypts nothing.
 //
-// The first half of the bytes places (codes, customers, counters). The second
-// half is used for everything else through sub-keys derived per purpose, so no
-// two purposes share a key. A Secret is immutable and safe for concurrent use.
+// The first half keys placement. Every other purpose has its own subkey, derived from the second
+// half. A Secret is immutable and safe for concurrent use.
 type Secret struct {
 	placement   sipKey
 	keys        sipKey // idempotency keys
 	fingerprint sipKey // parsed requests
 	idOrder     sipKey // the permutation that hides an id's sequence
 	idCheck     sipKey // the check that makes an id unforgeable
-	images      sipKey // addresses of images, which open without a key
+	images      sipKey // image URLs, which need no API key
 	pins        sipKey // PINs of cards
 }
 
@@ -50,11 +47,11 @@ func NewSecret(b [SecretBytes]byte) *Secret {
 
 const secretText = "[secret]"
 
-// String hides the keys from logs that print whole structures.
+// String returns a redacted placeholder.
 func (Secret) String() string { return secretText }
 
-// GoString hides the keys from %#v.
+// GoString redacts the keys for %#v.
 func (Secret) GoString() string { return secretText }
 
-// LogValue hides the keys from slog.
+// LogValue redacts the keys for slog.
 func (Secret) LogValue() slog.Value { return slog.StringValue(secretText) }

@@ -5,8 +5,8 @@ import (
 	"unicode"
 )
 
-// AsTyped writes a text with the characters of a keyboard, and without what nobody sees. People copy codes out of
-// mails, documents and chats, which put another dash or blank in their place.
+// AsTyped maps typographic dashes, spaces and full-width forms to ASCII and removes invisible
+// characters. These appear in codes pasted from emails, documents and chats.
 func AsTyped(text string) string {
 	before := rune(0)
 	return strings.Map(func(c rune) rune {
@@ -31,19 +31,18 @@ func AsTyped(text string) string {
 func isLongVowel(c rune) bool { return c == longVowel || c == longVowelHalf }
 
 const (
-	// blanks are letters and symbols that show nothing: fillers of Hangul and Braille.
+	// blanks are the invisible Hangul and Braille fillers.
 	blanks = "\u115f\u1160\u2800\u3164\uffa0"
-	// dashes are those that Unicode calls signs: modifier, bullet, minus, and lines of tables.
+	// dashes are dash-like characters outside category Pd.
 	dashes = "\u02d7\u2043\u2212\u2500\u2501\u2796"
-	// longVowel is what a Japanese keyboard writes with the key of the dash, longVowelHalf the same in half
-	// width. Behind kana they are a letter.
+	// The dash key of a Japanese keyboard, in full and half width. After kana these are letters.
 	longVowel, longVowelHalf = 'ー', 'ｰ'
-	// joiner is called a mark, and shows nothing.
+	// joiner is invisible but classified as a mark.
 	joiner = '\u034f'
 )
 
-// Ungrouped is the number of a card without the blanks between its groups: 6012 3456 7890 1234 is
-// 6012345678901234. ok is false for any other text.
+// Ungrouped removes the spaces from a grouped card number such as "6012 3456 7890 1234". ok is
+// false for any other text.
 func Ungrouped(text string) (number string, ok bool) {
 	for i := range len(text) {
 		if text[i] != ' ' && (text[i] < '0' || text[i] > '9') {

@@ -5,10 +5,9 @@ import (
 	"unicode/utf8"
 )
 
-// The tables in unicode_tables.go are a copy of one edition of Unicode, kept
-// here because a code's hash depends on them: with the tables of the Go that
-// happens to build the program, an upgrade would send some codes to another slot
-// and answer not_found for them. A later edition is a new CodeRules.Version.
+// unicode_tables.go pins one Unicode version, because code hashes depend on it. With Go's own
+// tables, an upgrade could move codes to another slot and lose them. A newer Unicode version
+// requires a new CodeRules.Version.
 
 // runeRange is an inclusive range of code points with one property value.
 type runeRange struct {
@@ -32,7 +31,6 @@ type runeMapping struct {
 	pool string
 }
 
-// composition is a pair of code points with the one that stands for both.
 type composition struct{ first, second, composed rune }
 
 // rangeValue is the property of r, zero outside of all ranges.
@@ -44,7 +42,7 @@ func rangeValue(table []runeRange, r rune) uint8 {
 	return 0
 }
 
-// lookup is the text that stands for r, empty when r stands for itself.
+// lookup returns the mapping of r, or "" if it maps to itself.
 func (m *runeMapping) lookup(r rune) string {
 	i := sort.Search(len(m.keys), func(i int) bool { return m.keys[i] >= r })
 	if i == len(m.keys) || m.keys[i] != r {
@@ -57,7 +55,6 @@ func (m *runeMapping) lookup(r rune) string {
 	return m.pool[start:m.ends[i]]
 }
 
-// appendMapped appends what stands for r.
 func (m *runeMapping) appendMapped(dst []rune, r rune) []rune {
 	mapped := m.lookup(r)
 	if mapped == "" {
@@ -72,8 +69,7 @@ func (m *runeMapping) appendMapped(dst []rune, r rune) []rune {
 func isWhiteSpace(r rune) bool    { return rangeValue(unicodeWhiteSpace[:], r) != 0 }
 func combiningClass(r rune) uint8 { return rangeValue(unicodeCombining[:], r) }
 
-// parseUnicode is Parse with the tables. It is also right for ASCII, which the
-// tests use as the oracle of the short way.
+// parseUnicode is the general path of Parse. Tests use it as the oracle for the ASCII fast path.
 func (r CodeRules) parseUnicode(raw string) (Code, error) {
 	if !utf8.ValidString(raw) {
 		return Code{}, codeErrors[CodeNotUTF8]

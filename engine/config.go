@@ -19,98 +19,96 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Config of an engine. Dir is required; the zero value of the rest means the
-// default.
+// Config configures an Engine. Dir is required; other zero values select defaults.
 type Config struct {
-	// Dir is the data directory. One process at a time.
+	// Dir is the data directory. Only one process may open it at a time.
 	Dir string
-	// FS carries every durable byte; nil is the machine's file system.
+	// FS stores all durable state. Nil means the operating system's file system.
 	FS vfs.FS
 
-	// Shards is for a directory that an older release made with several logs: it is their number, or 0. A new one has
-	// one log, whatever is said here.
+	// Shards is the number of logs in a directory created by an older release, or 0. New
+	// directories always have one log.
 	Shards int
-	// Currency, CaseSensitive, AppID and AppToken are fixed when the directory is made.
-	Currency      string // ISO 4217 of the project default; USD
+	// Currency, CaseSensitive, AppID and AppToken apply only when the directory is created.
+	Currency      string // ISO 4217 code for the default project; USD if empty
 	CaseSensitive bool
-	// TimeZone is the IANA name of the one that the project default has at first; UTC.
+	// TimeZone is the default project's initial IANA time zone. Empty means UTC.
 	TimeZone string
-	// Defaults are those that the project default has at first: wire.DefaultsScrip, or wire.DefaultsVoucherify.
+	// Defaults is the default project's initial profile: wire.DefaultsScrip or
+	// wire.DefaultsVoucherify.
 	Defaults string
-	AppID    string // of the first server key; drawn when empty
+	AppID    string // of the first API key; generated if empty
 	AppToken string
 
-	// MemoryBudgetBytes bounds the records of all shards together; 0 follows the memory
-	// that the machine, the container or the process may take.
+	// MemoryBudgetBytes limits the records of all shards combined. 0 derives it from the machine,
+	// container or process memory limit.
 	MemoryBudgetBytes int64
-	// DiskLowBytes is the free space below which changes are refused.
+	// DiskLowBytes is the free space below which writes are rejected.
 	DiskLowBytes uint64
 
-	// EndRecovery lets a directory that was restored from a backup serve again.
+	// EndRecovery takes a restored directory out of recovery mode.
 	EndRecovery bool
-	// Reconcile opens such a directory for Engine.Reconcile alone: it stays in recovery, and nothing
-	// happens in it by itself.
+	// Reconcile opens a restored directory only for Engine.Reconcile. It stays in recovery mode,
+	// and no scheduled work runs.
 	Reconcile bool
-	// AcceptDataLoss lets a directory be opened whose disk has lost what was
-	// acknowledged: without it, and in recovery. Otherwise Open refuses.
+	// AcceptDataLoss opens a directory that has lost acknowledged writes, in recovery mode.
+	// Otherwise Open fails.
 	AcceptDataLoss bool
 
-	// Backup keeps a copy of everything elsewhere, a few seconds behind.
+	// Backup configures continuous backup, which lags by a few seconds.
 	Backup BackupConfig
 
-	// PublicURL is the address under which browsers reach the API; it begins the addresses
-	// of pictures.
+	// PublicURL is the API's base URL for browsers, used in image links.
 	PublicURL string
 
-	// Mail sends mails; nil is a server without a mail server.
+	// Mail sends email. Nil disables it.
 	Mail Mailer
-	// ShowMails keeps mails for the console instead, where whoever manages the team reads them:
-	// for a demo on one machine.
+	// ShowMails shows emails to team managers in the console instead of sending them. It is for
+	// local demos.
 	ShowMails bool
 
-	// Languages are spoken in mails and to shoppers, beside English and German.
+	// Languages adds to English and German for emails and shopper-facing text.
 	Languages languages.Set
 
-	// Webhooks sends events to servers of the shop; nil sends none.
+	// Webhooks delivers events over HTTP. Nil disables webhooks.
 	Webhooks WebhookSender
 
-	// Queues opens the queues of the shop that events go to, as sinks.Opener does; nil sends nothing to any.
+	// Queues opens event sinks, typically a sinks.Opener. Nil disables them.
 	Queues SinkOpener
 
-	// Cluster makes this one of several nodes; nil is a node that is alone.
+	// Cluster enables clustering. Nil means standalone.
 	Cluster *Cluster
-	// Starting ends a start that waits, for other nodes or for its log. Default: nothing does.
+	// Starting, if set, cancels an Open that is waiting for peers or for its log.
 	Starting context.Context
-	// Waits is told what a start waits for, each time that it looks. Default: only the log is.
+	// Waits, if set, is called repeatedly with the reason Open is waiting.
 	Waits func(why string)
 
 	Logger     *slog.Logger
 	Registerer prometheus.Registerer
 	Clock      clock.Clock
 	Version    string
-	// Exit ends the process when storage or state cannot be trusted; nil is
-	// os.Exit.
+	// Exit terminates the process when storage or state cannot be trusted. Nil means os.Exit.
 	Exit func(code int, reason string)
-	// HeartbeatTimeout of the groups; a lone voter leads one to two of them after
-	// its start.
+	// HeartbeatTimeout is the Raft heartbeat timeout. A standalone node becomes leader after one to
+	// two timeouts.
 	HeartbeatTimeout time.Duration
-	// StallLimit is how long a file operation in the data directory may take before
-	// the process ends; 0 means 10 seconds. Half of it is logged and counted.
+	// StallLimit is how long a file operation may take before the process exits; 0 means 10
+	// seconds. Operations exceeding half of it are logged and counted.
 	StallLimit time.Duration
-	// ImageLogBytes is how much log may gather before a snapshot is made.
+	// ImageLogBytes is the log growth that triggers a snapshot.
 	ImageLogBytes int64
 
-	// queueAge is raftstore's GroupConfig.MaxQueueAge. Tests set it: what they allow
-	// nobody to be refused for does not depend on how busy their machine is.
+	// queueAge is raftstore.GroupConfig.MaxQueueAge. Tests raise it to avoid rejections on a busy
+	// machine.
 	queueAge time.Duration
-	// node is what the node goes by. Tests set what nobody else can; withDefaults does the rest.
+	// node is filled by withDefaults, apart from fields that only tests set.
 	node node.Config
 }
 
 const (
 	shardsMax = 64
-	// diskLowDefault leaves room for a snapshot of a full shard's last part, the log up to
-	// its next truncation, and a day of logs.
+	// diskLowDefault leaves space to finish a full shard's snapshot, for the Raft log until its
+	// next truncation, and for a day of logs.
 	diskLowDefault = 512 << 20
 )
 
@@ -169,5 +167,6 @@ func (c *Config) withDefaults() error {
 	return errors.Join(errs...)
 }
 
-// ShopperSentences are all that shoppers read of refusals, in English: a file of Config.Languages translates them.
+// ShopperSentences returns the English decline messages shown to shoppers, for translation in
+// Config.Languages.
 func ShopperSentences() []string { return offers.ShopperSentences() }

@@ -19,13 +19,11 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// Engine is an open data directory. Its methods may be called from any number of
-// goroutines.
+// Engine is an open data directory. It is safe for concurrent use.
 type Engine struct {
 	cfg  Config
 	base *base.Base
 
-	// Parts of the base.
 	core   *core.Core
 	node   *node.Node
 	offers *offers.Offers
@@ -40,11 +38,11 @@ type Engine struct {
 	collect *collector
 }
 
-// supportedVersion is the newest version of the log that this binary follows: see core.VersionFor.
+// supportedVersion is the highest log version this binary supports. See core.VersionFor.
 const supportedVersion = catalog.NewestVersion
 
-// Open opens the data directory, or makes it, and returns when it can serve: the log, the catalog, the shards that
-// it names, the views over them, the jobs. Close goes the other way.
+// Open opens or creates the data directory and returns once it can serve requests. It opens the
+// log, catalog, shards, views and jobs, in that order.
 func Open(cfg Config) (_ *Engine, err error) {
 	if err := cfg.withDefaults(); err != nil {
 		return nil, err
@@ -77,7 +75,7 @@ func Open(cfg Config) (_ *Engine, err error) {
 	}
 	e.bulk.WarnOfRoom()
 	e.node.AnswerDigests()
-	if e.node.Recovery == nil && !cfg.Reconcile { // a restored directory changes nothing by itself either
+	if e.node.Recovery == nil && !cfg.Reconcile { // no leader work in recovery mode
 		e.beginLeaderWork()
 	}
 	e.core.GoWork(e.node.DriveErasures)
@@ -99,8 +97,9 @@ func Open(cfg Config) (_ *Engine, err error) {
 	return e, nil
 }
 
-// MayBegin returns ErrNotMounted where Open would begin a new shop beside the backup of another one, and creates nothing.
-// Open asks it, too: it is for who writes something for a new directory before. Of cfg Dir, FS, Backup and Cluster matter.
+// MayBegin returns ErrNotMounted if the data directory is empty but its backup destination is not.
+// It creates nothing. Open runs the same check; call it first if you write to a new directory
+// before opening it. It uses only Dir, FS, Backup and Cluster.
 func MayBegin(ctx context.Context, cfg Config) error {
 	if err := cfg.withDefaults(); err != nil {
 		return err
@@ -114,7 +113,7 @@ func MayBegin(ctx context.Context, cfg Config) error {
 	return n.MayBegin(ctx)
 }
 
-// newEngine is an engine that has opened nothing yet.
+// newEngine constructs an Engine without opening anything.
 func newEngine(cfg Config) *Engine {
 	e := &Engine{cfg: cfg}
 	e.base = base.New(base.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
@@ -132,7 +131,7 @@ func newEngine(cfg Config) *Engine {
 	return e
 }
 
-// connect gives each part what it asks of those that it does not know.
+// connect wires up callbacks between components that cannot import each other.
 func (e *Engine) connect() {
 	e.offers.Above = offers.Above{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
 		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs,
@@ -147,8 +146,8 @@ func (e *Engine) connect() {
 	e.bulk.Earns = e.loyalty.CreateEarningRules
 }
 
-// Close stops what Open started, in reverse order. Requests under way get an
-// answer: done, not done, or unknown.
+// Close shuts down in reverse order of Open. In-flight requests complete as done, not done or
+// unknown.
 func (e *Engine) Close() error {
 	e.node.SignOff()
 	e.base.Stop()
@@ -159,8 +158,7 @@ func (e *Engine) Close() error {
 	return e.base.Close()
 }
 
-// FirstKey returns the credentials of a directory that this Open has made, so
-// that they can be shown once.
+// FirstKey returns the initial API key if this Open created the directory, so it can be shown once.
 func (e *Engine) FirstKey() (Credentials, bool) {
 	if e.base.FirstKey == nil {
 		return Credentials{}, false

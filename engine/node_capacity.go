@@ -7,64 +7,62 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// CapacityQuestion is what a server is asked to carry.
+// CapacityQuestion describes a workload for Capacity.
 type CapacityQuestion struct {
-	Rate      float64 // redemptions a second, sustained
+	Rate      float64 // sustained redemptions per second
 	Codes     int64   // single-use codes of campaigns
 	Cards     int64   // gift cards, and codes with a limit, dates or a holder of their own
 	Customers int64
-	Limits    int64   // sums of limits beyond the codes' own: customers, devices and days that used something
-	Sessions  int64   // reservations at one time
-	Hours     float64 // of redemptions in memory; at least 24, the memory of keys
+	Limits    int64   // limit counters per customer, device or day
+	Sessions  int64   // concurrent reservations
+	Hours     float64 // of redemptions in memory; at least 24, for idempotency
 	Days      float64 // of history on disk
-	Lines     float64 // that an order has, with ids, a name and some metadata
+	Lines     float64 // line items per order
 }
 
-// CapacityAnswer is what it takes, in bytes.
+// CapacityAnswer lists a workload's resource requirements, in bytes.
 type CapacityAnswer struct {
 	Codes     int64 `json:"codes_bytes"`
 	Customers int64 `json:"customers_bytes"`
 	Records   int64 `json:"records_bytes"` // of redemptions in memory
-	Limits    int64 `json:"limits_bytes"`  // and of reservations
+	Limits    int64 `json:"limits_bytes"`  // including reservations
 	// Budget is the --memory-budget that keeps Hours of redemptions in memory; Resident what the process takes.
 	Budget   int64 `json:"memory_budget_bytes"`
 	Resident int64 `json:"resident_bytes"`
 	// MinBudget and MinResident suffice if redemptions are archived early instead of after Hours.
 	MinBudget   int64 `json:"min_memory_budget_bytes"`
 	MinResident int64 `json:"min_resident_bytes"`
-	// Shards is how many data directories it takes: the budget of one is bounded.
+	// Shards is the number of data directories needed, since each has a maximum budget.
 	Shards int64 `json:"shards"`
-	// HistoryDay and HistoryMemoryDay are what a day of history takes on disk, and in
-	// memory for its filters.
+	// HistoryDay and HistoryMemoryDay are the disk space and filter memory for one day of history.
 	HistoryDay       int64 `json:"history_bytes_per_day"`
 	HistoryMemoryDay int64 `json:"history_memory_bytes_per_day"`
 	Disk             int64 `json:"disk_bytes"`
 }
 
 const (
-	// historyWays is what a record takes on disk beside its bytes: frame, two entries
-	// of indexes; historyTrace an entry and its filter for its key, and one for its order.
+	// historyWays is a record's disk overhead: its frame and two index entries. historyTrace is an
+	// index entry plus filter, needed once for the key and once for the order.
 	historyWays, historyTrace = 8 + 2*12, 12 + historyFilter
 	historyFilter             = 2
-	// snapshotsOnDisk: two are kept beside the file that the next is written over, and the
-	// log goes back to the older one, over twice what gathers until a snapshot is made.
+	// snapshotsOnDisk counts two retained snapshots, the spare, and two snapshot intervals of log.
 	snapshotsOnDisk = 5
 	secondsADay     = 86400
 	// journalBytesMin holds several seconds of checkouts at full load while a segment is written.
 	journalBytesMin = 64 << 20
-	// lineBytes is a line of an order with ids, quantity, price, a name and some metadata.
+	// lineBytes is the size of a typical line item, with IDs, quantity, price, name and metadata.
 	lineBytes = 380
-	// packedFrom is where lines are packed, to packedPart of their size or less.
+	// Line items above packedFrom bytes are compressed by a factor of at least packedPart.
 	packedFrom, packedPart = 1 << 10, 4
 )
 
-// linesBytes is what a record keeps of so many lines, on average.
+// linesBytes estimates the stored size of an order's line items.
 func linesBytes(lines float64) int {
 	all := int(lines * lineBytes)
 	return min(all, max(packedFrom, all/packedPart))
 }
 
-// Capacity is the one formula of what a server needs; docs/operations/capacity.md explains it.
+// Capacity estimates the memory and disk a workload needs. See docs/operations/capacity.md.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	record := shard.AverageRecordBytes + linesBytes(q.Lines)
 	l := shard.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: shard.AverageCodeBytes,

@@ -9,13 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Keyring is the data directory of a stopped server, open for its keys alone: the way in
-// for who owns the directory and has no key that opens it. What it changes goes through
-// the log, as everything does.
+// Keyring manages the API keys of a stopped server, so that an operator can regain access. Its
+// changes go through the log.
 type Keyring struct{ e *Engine }
 
-// OpenKeyring opens a data directory that exists. Of cfg only Dir, FS, Logger, Clock and
-// Exit matter.
+// OpenKeyring opens an existing data directory. It uses only Dir, FS, Logger, Clock and Exit.
 func OpenKeyring(cfg Config) (_ *Keyring, err error) {
 	if err := cfg.withDefaults(); err != nil {
 		return nil, err
@@ -33,7 +31,7 @@ func OpenKeyring(cfg Config) (_ *Keyring, err error) {
 		return nil, err
 	}
 	if e.node.Recovery != nil {
-		// Ids that were lost are not given out again. The directory stays in recovery.
+		// Avoid reusing lost IDs. The directory stays in recovery mode.
 		if err := e.node.ProposeGeneration(e.core.Running); err != nil {
 			return nil, err
 		}
@@ -42,18 +40,18 @@ func OpenKeyring(cfg Config) (_ *Keyring, err error) {
 	return &Keyring{e}, nil
 }
 
-// Create makes a key of the project default, as POST /v1/keys does.
+// Create creates an API key in the default project, like POST /v1/keys.
 func (k *Keyring) Create(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
 	return k.e.people.CreateKey(ctx, k.e.offers.Default(), req)
 }
 
-// OperatorKey makes a key of the project default for who reaches the operators' address: the way in
-// while the server runs.
+// OperatorKey creates an API key in the default project. The ops port uses it to restore access to
+// a running server.
 func (e *Engine) OperatorKey(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
 	return e.people.CreateKey(ctx, e.offers.Default(), req)
 }
 
-// Opens reports whether credentials are those of a key that opens the directory.
+// Opens reports whether c is a valid API key.
 func (k *Keyring) Opens(c Credentials) bool {
 	_, ok := k.e.people.Authenticate([]byte(c.AppID), []byte(c.AppToken))
 	return ok

@@ -4,13 +4,11 @@ import (
 	"context"
 )
 
-// What one node does for all is the business of the node that leads the catalog: raising fences
-// that are owed, jobs, exports, archiving, points and rewards. When another one leads, it goes on
-// from what the log says. The old leader may learn of it a moment later, so two nodes may work at
-// once. Every command that they send is safe to repeat, and what the old one has decided by what it
-// read before comes to nothing: see core/succession.go.
+// The catalog leader runs cluster-wide background work: pending fences, jobs, exports, archiving,
+// points and rewards. A new leader resumes from the log and may briefly overlap with the old one.
+// This is safe because the commands are idempotent and the old leader's stale commands are
+// rejected; see core/succession.go.
 
-// beginLeaderWork begins all of it.
 func (e *Engine) beginLeaderWork() {
 	e.core.LeaderWork(e.core.DriveFences)
 	e.core.LeaderWork(e.node.RunArchiver)

@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// clusterDescs tell what becomes of the nodes of a cluster. A node that is alone is a cluster of
-// one. What only a leader knows has no series elsewhere, so that a follower looks like no fault.
+// clusterDescs describes the cluster metrics; a standalone node is a cluster of one. Followers omit
+// leader-only series so that they do not look faulty.
 type clusterDescs struct {
 	leaders, elections, members, spare, silent, behind, age, clock, connections, certificate *prometheus.Desc
 }

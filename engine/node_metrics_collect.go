@@ -12,16 +12,13 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// collector reads what the rooms below know of themselves when it is scraped:
-// sizes and queues cost nothing for being measured. It takes each slot's lock of
-// a shard for the reading of a few lengths, one after the other, so Apply never
-// waits longer than for that. Labels are the shard's number, the group's name and
-// the table.
+// collector reads component sizes and queue depths at scrape time, so they cost nothing otherwise.
+// It locks one slot at a time, just long enough to read a few lengths.
 type collector struct {
 	e *Engine
 
 	mu   sync.RWMutex
-	open bool // guarded by mu: everything can be read
+	open bool // guarded by mu; components are safe to read
 
 	codes, records, logical, live, budget, tables *prometheus.Desc
 	bloomKeys, filterFill, filterRate             *prometheus.Desc
@@ -69,14 +66,13 @@ func newCollector(e *Engine) *collector {
 	}
 }
 
-// begin lets everything be read: it is open now.
 func (c *collector) begin() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.open = true
 }
 
-// close ends the reading of what is about to be closed.
+// close waits for running scrapes and stops further reads of the components.
 func (c *collector) close() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -114,7 +110,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	for _, g := range c.e.core.Shards {
 		c.shard(gauge, g)
 	}
-	free := math.NaN() // which no alert takes for a full disk
+	free := math.NaN() // so that unknown does not alert as full
 	if c.e.node.Disk.Known.Load() {
 		free = float64(c.e.node.Disk.Free.Load())
 	}
@@ -161,7 +157,6 @@ func (c *collector) shard(gauge gaugeFunc, g *core.ShardGroup) {
 	gauge(c.filterRate, f.EstimatedFalsePositive, label)
 }
 
-// tableBytes is the memory of a shard by the name of the table.
 func tableBytes(m *shard.Memory) map[string]int64 {
 	t := &m.Tables
 	return map[string]int64{"codes": t.Codes, "sides": t.Extras, "customers": t.Customers, "uses": t.Uses,

@@ -16,10 +16,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What somebody on call asks first: does it serve, since when is there no backup, which key
-// guesses, which budget ends.
+// On-call metrics: readiness, backup health, brute-force attempts and nearly exhausted budgets.
 
-// States of a node. It is in one of them.
+// Mutually exclusive node states.
 const (
 	stateStarting = "starting"
 	stateReady    = "ready"
@@ -28,7 +27,6 @@ const (
 	stateDraining = "draining"
 )
 
-// nodeStates are all of them.
 var nodeStates = [...]string{stateStarting, stateReady, stateNotReady, stateRecovery, stateDraining}
 
 type watchDescs struct {
@@ -65,7 +63,7 @@ func (w *watchDescs) describe(ch chan<- *prometheus.Desc) {
 	}
 }
 
-// state says in which state the node is, also while it starts.
+// state reports the node's state, even during startup.
 func (w *watchDescs) state(gauge gaugeFunc, e *Engine, open bool) {
 	now := stateStarting
 	if e.core.Leaving.Load() {
@@ -135,7 +133,8 @@ type usedCampaign struct {
 	used float64
 }
 
-// nearTheirEnd finds the campaigns of which most is used; one without a name if there is none.
+// nearTheirEnd returns the campaigns closest to a limit. An unnamed placeholder keeps the result
+// non-empty.
 func (e *Engine) nearTheirEnd(v catalog.View) []usedCampaign {
 	all := []usedCampaign{{}}
 	for _, p := range v.Projects() {
@@ -149,10 +148,10 @@ func (e *Engine) nearTheirEnd(v catalog.View) []usedCampaign {
 	return all[:min(len(all), people.ShownMost)]
 }
 
-// limitedCampaignsMax bounds what one look at the metrics costs: a few milliseconds.
+// limitedCampaignsMax keeps a scrape to a few milliseconds.
 const limitedCampaignsMax = 5000
 
-// usedMost is the share of a campaign's limit that is nearest to its end, with what is reserved.
+// usedMost returns the highest usage ratio of any campaign-wide limit, including reservations.
 func (e *Engine) usedMost(p *catalog.Project, c *catalog.Campaign) (most float64) {
 	state, zone := e.core.Shards[0].State, e.offers.ZoneOf(p, c)
 	for i := range c.Limits {

@@ -10,8 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Status is what an operator sees. It reads what is in memory and waits for
-// nobody.
+// Status returns the node's status from memory, without contacting peers.
 func (e *Engine) Status() Status {
 	v := e.core.Catalog.View()
 	host := e.core.Host.Status()
@@ -61,7 +60,7 @@ func (e *Engine) countCampaigns(v catalog.View) (n int) {
 	return n
 }
 
-// reservedCodes looks each word up, so that it costs the same however many codes there are.
+// reservedCodes looks up each reserved word, so its cost is independent of the number of codes.
 func (e *Engine) reservedCodes(v catalog.View) (found []string) {
 	for _, p := range v.Projects() {
 		for _, word := range coupon.ReservedWords() {
@@ -75,29 +74,29 @@ func (e *Engine) reservedCodes(v catalog.View) (found []string) {
 	return found
 }
 
-// Status is what an operator sees.
+// Status describes a node for operators.
 type Status struct {
 	Version   string        `json:"version"`
 	NodeID    string        `json:"node_id"`
 	ClusterID string        `json:"cluster_id"`
 	Uptime    time.Duration `json:"uptime_ns"`
 	Ready     bool          `json:"ready"`
-	// Reasons say why it is not ready, in words.
+	// Reasons explains why the node is not ready.
 	Reasons  []string `json:"reasons,omitempty"`
 	Draining bool     `json:"draining"`
-	// Refuses says why changes are refused, redemptions among them; "" is none.
+	// Refuses is the reason writes, including redemptions, are being rejected, or "".
 	Refuses string `json:"refuses,omitempty"`
-	// Recovery is what the directory was restored to, until that is ended.
+	// Recovery is the restore point while in recovery mode.
 	Recovery *BackupInfo `json:"recovery,omitempty"`
-	// Backup is the one that this node keeps all the time.
+	// Backup is set if this node runs the continuous backup.
 	Backup        *KeptBackup `json:"backup,omitempty"`
 	DiskFreeBytes uint64      `json:"disk_free_bytes"`
 	DiskLowBytes  uint64      `json:"disk_low_bytes"` // the watermark
 	CatalogIndex  uint64      `json:"catalog_index"`
 	Campaigns     int         `json:"campaigns"`
 	ActiveJobs    int         `json:"active_jobs"`
-	// ReservedCodes are codes that earlier releases issued under a word of
-	// coupon.ReservedWords: most came of a client that asked for an action.
+	// ReservedCodes lists codes in coupon.ReservedWords that earlier releases issued, usually
+	// because a client meant to call an action.
 	ReservedCodes []string      `json:"reserved_codes,omitempty"`
 	Groups        []GroupStatus `json:"groups"`
 	Shards        []ShardStatus `json:"shards"`
@@ -118,7 +117,7 @@ type GroupStatus struct {
 	ImageBytes    int64     `json:"image_bytes"`
 }
 
-// ShardStatus is what one shard holds.
+// ShardStatus reports a shard's size and memory use.
 type ShardStatus struct {
 	Name         string           `json:"name"`
 	Codes        uint32           `json:"codes"`
@@ -126,12 +125,12 @@ type ShardStatus struct {
 	LogicalBytes int64            `json:"logical_bytes"`
 	BudgetBytes  int64            `json:"budget_bytes"`
 	TableBytes   map[string]int64 `json:"table_bytes,omitempty"`
-	ViewSeq      uint64           `json:"view_seq"` // how far the views are
+	ViewSeq      uint64           `json:"view_seq"` // the views' journal position
 	FilterFill   float64          `json:"filter_fill"`
 }
 
-// RefusesChanges says why changes are refused here now, redemptions among them; "" when they are not. Such a node still
-// answers reads, and other nodes may be no better: Ready does not rest on it.
+// RefusesChanges returns the reason this node is rejecting writes, including redemptions, or "". It
+// does not affect Ready, since reads still work and other nodes may be no better off.
 func (e *Engine) RefusesChanges() string {
 	_, why := e.node.Refuses()
 	return why

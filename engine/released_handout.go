@@ -7,28 +7,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What programs reach of handout, under the names that this package has always had.
-
 type (
-	// ActivityQuery filters what happened to a customer.
+	// ActivityQuery filters customer activity.
 	ActivityQuery = handout.ActivityQuery
-	// PublicationQuery filters publications. Empty fields filter nothing.
+	// PublicationQuery filters code assignments. Empty fields match everything.
 	PublicationQuery = handout.PublicationQuery
 	// WalletQuery filters the codes of a customer.
 	WalletQuery = handout.WalletQuery
 )
 
-// Activities lists what happened to a customer, and what the customer did.
+// Activities lists a customer's activity.
 func (e *Engine) Activities(ctx context.Context, c Call, ref string, q ActivityQuery) (*wire.List[wire.Event], error) {
 	return e.handout.Activities(ctx, c, ref, q)
 }
 
-// Publications lists publications. Refused ones leave no record.
+// Publications lists code assignments. Declined ones are not recorded.
 func (e *Engine) Publications(ctx context.Context, c Call, q PublicationQuery) (*wire.List[wire.Publication], error) {
 	return e.handout.Publications(ctx, c, q)
 }
 
-// Publish gives a customer a code, or several of a campaign.
+// Publish assigns one or more codes to a customer.
 func (e *Engine) Publish(ctx context.Context, c Call, req *wire.PublicationCreate) (*wire.Publication, error) {
 	return e.handout.Publish(ctx, c, req)
 }

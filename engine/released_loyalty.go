@@ -6,24 +6,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What programs reach of loyalty, under the names that this package has always had.
-
-// ActivatePendingPoints has pending points come now.
+// ActivatePendingPoints credits pending points immediately.
 func (e *Engine) ActivatePendingPoints(ctx context.Context, c Call, program string, member string, id string) (*wire.PointsChanged, error) {
 	return e.loyalty.ActivatePendingPoints(ctx, c, program, member, id)
 }
 
-// AddMember gives a customer a card of a program: the one that the request names, or a free one.
+// AddMember assigns a customer the requested loyalty card, or an available one.
 func (e *Engine) AddMember(ctx context.Context, c Call, program string, req *wire.PublicationCreate) (*wire.Voucher, error) {
 	return e.loyalty.AddMember(ctx, c, program, req)
 }
 
-// AddReferees says that a referral code has brought customers, who become known if they are not.
+// AddReferees records customers as referred by a code, creating them if necessary.
 func (e *Engine) AddReferees(ctx context.Context, c Call, program string, ref string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error) {
 	return e.loyalty.AddReferees(ctx, c, program, ref, req)
 }
 
-// AssignReward says what a reward costs in a program, for the first time.
+// AssignReward adds a reward to a program at a price in points.
 func (e *Engine) AssignReward(ctx context.Context, c Call, program string, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
 	return e.loyalty.AssignReward(ctx, c, program, reward, req)
 }
@@ -33,27 +31,27 @@ func (e *Engine) AssignedReward(ctx context.Context, c Call, program string, id 
 	return e.loyalty.AssignedReward(ctx, c, program, id)
 }
 
-// Assignment reads what a reward costs in a program.
+// Assignment returns a reward assignment.
 func (e *Engine) Assignment(ctx context.Context, c Call, within string, id string) (*wire.RewardAssignment, error) {
 	return e.loyalty.Assignment(ctx, c, within, id)
 }
 
-// Assignments lists those of a program or a reward.
+// Assignments lists the assignments of a program or reward.
 func (e *Engine) Assignments(ctx context.Context, c Call, within string, p Page) (*wire.List[wire.RewardAssignment], error) {
 	return e.loyalty.Assignments(ctx, c, within, p)
 }
 
-// ChangePendingPoints adds to pending points or takes some of them; all: they are cancelled.
+// ChangePendingPoints adjusts pending points, or cancels them if all is set.
 func (e *Engine) ChangePendingPoints(ctx context.Context, c Call, program string, member string, id string, points wire.Opt[int64], all bool) (*wire.PointsChanged, error) {
 	return e.loyalty.ChangePendingPoints(ctx, c, program, member, id, points, all)
 }
 
-// ChangePoints adds points to a card or takes some off.
+// ChangePoints credits or debits a card's points.
 func (e *Engine) ChangePoints(ctx context.Context, c Call, program string, ref string, req *wire.PointsChange) (*wire.PointsChanged, error) {
 	return e.loyalty.ChangePoints(ctx, c, program, ref, req)
 }
 
-// CreateEarningRules adds rules to a program. Orders that are paid from then on follow them.
+// CreateEarningRules adds earning rules, which apply to orders paid afterward.
 func (e *Engine) CreateEarningRules(ctx context.Context, c Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error) {
 	return e.loyalty.CreateEarningRules(ctx, c, program, req)
 }
@@ -68,12 +66,12 @@ func (e *Engine) CreateReward(ctx context.Context, c Call, req *wire.RewardPut) 
 	return e.loyalty.CreateReward(ctx, c, req)
 }
 
-// DeleteAssignment takes a reward out of a program.
+// DeleteAssignment removes a reward from a program.
 func (e *Engine) DeleteAssignment(ctx context.Context, c Call, within string, id string) error {
 	return e.loyalty.DeleteAssignment(ctx, c, within, id)
 }
 
-// DeleteEarningRule ends a rule. What orders have earned by it stays, and goes back with them.
+// DeleteEarningRule deletes a rule. Points already earned remain, and refunds still reverse them.
 func (e *Engine) DeleteEarningRule(ctx context.Context, c Call, program string, id string) error {
 	return e.loyalty.DeleteEarningRule(ctx, c, program, id)
 }
@@ -83,7 +81,7 @@ func (e *Engine) DeleteLoyaltyProgram(ctx context.Context, c Call, ref string) (
 	return e.loyalty.DeleteLoyaltyProgram(ctx, c, ref)
 }
 
-// DeleteReward deletes a reward with its assignments. What members got stays theirs.
+// DeleteReward deletes a reward and its assignments. Members keep redeemed rewards.
 func (e *Engine) DeleteReward(ctx context.Context, c Call, id string) error {
 	return e.loyalty.DeleteReward(ctx, c, id)
 }
@@ -108,13 +106,12 @@ func (e *Engine) Member(ctx context.Context, c Call, program string, ref string)
 	return e.loyalty.Member(ctx, c, program, ref)
 }
 
-// MemberActivity lists what happened to a loyalty card.
+// MemberActivity lists a loyalty card's events.
 func (e *Engine) MemberActivity(ctx context.Context, c Call, program string, ref string, p Page) (*wire.List[wire.Event], error) {
 	return e.loyalty.MemberActivity(ctx, c, program, ref, p)
 }
 
-// MemberRewards lists what a member can have for points; affordable leaves out what costs more than
-// the member can spend.
+// MemberRewards lists the rewards offered to a member, optionally only the affordable ones.
 func (e *Engine) MemberRewards(ctx context.Context, c Call, member string, affordable bool, p Page) (*wire.List[wire.MemberReward], error) {
 	return e.loyalty.MemberRewards(ctx, c, member, affordable, p)
 }
@@ -129,28 +126,28 @@ func (e *Engine) Members(ctx context.Context, c Call, program string, q VoucherQ
 	return e.loyalty.Members(ctx, c, program, q)
 }
 
-// PendingPoints lists what is to come to a card, or with member "" to all cards of a program.
+// PendingPoints lists a card's pending points, or the whole program's if member is "".
 func (e *Engine) PendingPoints(ctx context.Context, c Call, program string, member string, p Page) (*wire.List[wire.PendingPoints], error) {
 	return e.loyalty.PendingPoints(ctx, c, program, member, p)
 }
 
-// ProgramTransactions lists the ledgers of all cards of a program as one. What cards began with
-// that were imported together stands in the ledger of each.
+// ProgramTransactions lists the combined ledger of a program's cards. Opening balances from bulk
+// imports appear in each card's own ledger.
 func (e *Engine) ProgramTransactions(ctx context.Context, c Call, program string, p Page) (*wire.List[wire.Transaction], error) {
 	return e.loyalty.ProgramTransactions(ctx, c, program, p)
 }
 
-// RedeemReward spends points of a member for a reward, and gives it.
+// RedeemReward exchanges a member's points for a reward.
 func (e *Engine) RedeemReward(ctx context.Context, c Call, program string, member string, req *wire.RedeemRequest) (*wire.Redemption, error) {
 	return e.loyalty.RedeemReward(ctx, c, program, member, req)
 }
 
-// ReferralHolders lists who has a referral code, and whom it has brought.
+// ReferralHolders lists a referral code's referrer and referees.
 func (e *Engine) ReferralHolders(ctx context.Context, c Call, program string, ref string, p Page) (*wire.List[wire.ReferralHolder], error) {
 	return e.loyalty.ReferralHolders(ctx, c, program, ref, p)
 }
 
-// RemoveReferee takes back that a referral code has brought a customer.
+// RemoveReferee removes a referee from a referral code.
 func (e *Engine) RemoveReferee(ctx context.Context, c Call, program string, ref string, holder string) error {
 	return e.loyalty.RemoveReferee(ctx, c, program, ref, holder)
 }
@@ -165,17 +162,17 @@ func (e *Engine) Rewards(ctx context.Context, c Call, p Page) (*wire.List[wire.R
 	return e.loyalty.Rewards(ctx, c, p)
 }
 
-// SetEarningRuleEnabled switches a rule on or off.
+// SetEarningRuleEnabled enables or disables an earning rule.
 func (e *Engine) SetEarningRuleEnabled(ctx context.Context, c Call, program string, id string, on bool) (*wire.EarningRule, error) {
 	return e.loyalty.SetEarningRuleEnabled(ctx, c, program, id, on)
 }
 
-// UpdateAssignment changes what a reward costs. within is the program or the reward, or "".
+// UpdateAssignment changes a reward's price. within is the program, the reward or "".
 func (e *Engine) UpdateAssignment(ctx context.Context, c Call, within string, id string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
 	return e.loyalty.UpdateAssignment(ctx, c, within, id, req)
 }
 
-// UpdateEarningRule changes the fields that the request names. What orders have earned stays.
+// UpdateEarningRule updates the given fields. Points already earned are unaffected.
 func (e *Engine) UpdateEarningRule(ctx context.Context, c Call, program string, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
 	return e.loyalty.UpdateEarningRule(ctx, c, program, id, req)
 }
@@ -185,18 +182,18 @@ func (e *Engine) UpdateLoyaltyProgram(ctx context.Context, c Call, ref string, r
 	return e.loyalty.UpdateLoyaltyProgram(ctx, c, ref, req)
 }
 
-// UpdateReward changes the fields that the request has.
+// UpdateReward updates the given fields of a reward.
 func (e *Engine) UpdateReward(ctx context.Context, c Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
 	return e.loyalty.UpdateReward(ctx, c, id, req)
 }
 
-// EstimatePoints says what an order would earn in a program if it were paid now, and its customer had a card. It goes
-// the way of an order that is paid, and writes nothing.
+// EstimatePoints calculates the points an order would earn if paid now by a member. It writes
+// nothing.
 func (e *Engine) EstimatePoints(ctx context.Context, c Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
 	return e.loyalty.EstimatePoints(ctx, c, program, req)
 }
 
-// CreateLoyaltyTiers adds tiers to a program. Members are in them at once.
+// CreateLoyaltyTiers adds tiers to a program, effective immediately.
 func (e *Engine) CreateLoyaltyTiers(ctx context.Context, c Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
 	return e.loyalty.CreateLoyaltyTiers(ctx, c, program, req)
 }
@@ -211,7 +208,7 @@ func (e *Engine) LoyaltyTiers(ctx context.Context, c Call, program string, p Pag
 	return e.loyalty.LoyaltyTiers(ctx, c, program, p)
 }
 
-// DeleteLoyaltyTier takes a tier out of its program. What its members have earned stays.
+// DeleteLoyaltyTier deletes a tier. Members keep their points.
 func (e *Engine) DeleteLoyaltyTier(ctx context.Context, c Call, program, id string) error {
 	return e.loyalty.DeleteLoyaltyTier(ctx, c, program, id)
 }
@@ -221,13 +218,13 @@ func (e *Engine) MemberTiers(ctx context.Context, c Call, member string) (*wire.
 	return e.loyalty.MemberTiers(ctx, c, member)
 }
 
-// TierEarningRules lists the earning rules of a program as they are for the members of a tier. A rule whose
-// proportional points are multiplied keeps its rate: the tier multiplies what that comes to.
+// TierEarningRules lists a program's earning rules as applied to a tier. Proportional rules show
+// their base rate, since the tier multiplies the result.
 func (e *Engine) TierEarningRules(ctx context.Context, c Call, program, id string, p Page) (*wire.List[wire.EarningRule], error) {
 	return e.loyalty.TierEarningRules(ctx, c, program, id, p)
 }
 
-// TierRewards lists the rewards of a program with what they cost the members of a tier.
+// TierRewards lists a program's rewards at a tier's prices.
 func (e *Engine) TierRewards(ctx context.Context, c Call, program, id string, p Page) (*wire.List[wire.MemberReward], error) {
 	return e.loyalty.TierRewards(ctx, c, program, id, p)
 }

@@ -7,41 +7,38 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What programs reach of offers, under the names that this package has always had.
-
 type (
-	// Answered is told how a redemption ended that its caller did not wait for.
+	// Answered receives the result of RedeemLater.
 	Answered = offers.Answered
-	// AssignmentQuery filters the assignments of validation rules. Empty fields filter nothing.
+	// AssignmentQuery filters validation rule assignments. Empty fields match everything.
 	AssignmentQuery = offers.AssignmentQuery
 	// CampaignQuery filters campaigns.
 	CampaignQuery = offers.CampaignQuery
 	// CustomerQuery filters customers.
 	CustomerQuery = offers.CustomerQuery
-	// LiabilityQuery asks what is owed on gift cards. An empty Campaign is the whole
+	// LiabilityQuery selects a gift card liability report. An empty Campaign means the whole
 	// project.
 	LiabilityQuery = offers.LiabilityQuery
 	// OrderQuery filters orders.
 	OrderQuery = offers.OrderQuery
-	// OverviewQuery asks for a page of the overview of campaigns. Empty fields filter nothing.
+	// OverviewQuery selects a page of the campaign overview. Empty fields match everything.
 	OverviewQuery = offers.OverviewQuery
-	// Page asks for a part of a list.
+	// Page selects a page of a list.
 	Page = offers.Page
-	// RedemptionQuery filters redemptions. Empty fields filter nothing.
+	// RedemptionQuery filters redemptions. Empty fields match everything.
 	RedemptionQuery = offers.RedemptionQuery
-	// RefusalCountQuery asks for counters of refusals. Empty fields filter nothing.
+	// RefusalCountQuery filters decline counts. Empty fields match everything.
 	RefusalCountQuery = offers.RefusalCountQuery
-	// RefusalQuery filters the refusals that the nodes remember. Empty fields
-	// filter nothing.
+	// RefusalQuery filters recent declines. Empty fields match everything.
 	RefusalQuery = offers.RefusalQuery
-	// ReportQuery asks for the days From to To, as 2027-01-31, by the clocks of the project. Without
-	// To the last one is today; without From there are reportDays.
+	// ReportQuery selects the days From through To, as YYYY-MM-DD in the project's time zone. To
+	// defaults to today, and the range to 30 days.
 	ReportQuery = offers.ReportQuery
-	// TierQuery filters promotion tiers. Empty fields filter nothing.
+	// TierQuery filters promotion tiers. Empty fields match everything.
 	TierQuery = offers.TierQuery
 	// VoucherQuery filters vouchers.
 	VoucherQuery = offers.VoucherQuery
-	// Wave is some requests that arrived together. It must be ended.
+	// Wave is a set of requests that arrived together. It must be ended.
 	Wave = offers.Wave
 )
 
@@ -50,8 +47,7 @@ const (
 )
 
 var (
-	// ErrPanic is what Answered is told where Redeem would have panicked. Whatever was
-	// being done may have happened.
+	// ErrPanic is passed to Answered if the redemption panicked. The outcome is unknown.
 	ErrPanic = offers.ErrPanic
 )
 
@@ -60,8 +56,8 @@ func (e *Engine) AddVoucher(ctx context.Context, c Call, campaign string, code s
 	return e.offers.AddVoucher(ctx, c, campaign, code, req)
 }
 
-// AssignValidationRule makes a campaign, a voucher or a promotion tier follow a rule. When it
-// returns, each redemption of it meets the rule (P7).
+// AssignValidationRule assigns a rule to a campaign, voucher or promotion tier. It applies to all
+// later redemptions (P7).
 func (e *Engine) AssignValidationRule(ctx context.Context, c Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
 	return e.offers.AssignValidationRule(ctx, c, id, req)
 }
@@ -71,25 +67,24 @@ func (e *Engine) Campaign(ctx context.Context, c Call, ref string) (*wire.Campai
 	return e.offers.Campaign(ctx, c, ref)
 }
 
-// CampaignLive shows a campaign as it goes, with the last minutes by second.
+// CampaignLive returns live campaign statistics, per second for the last few minutes.
 func (e *Engine) CampaignLive(ctx context.Context, c Call, ref string) (*wire.CampaignLive, error) {
 	return e.offers.CampaignLive(ctx, c, ref)
 }
 
-// CampaignOverview says how campaigns are going: running ones first, and among them those that need
-// somebody. Of each running campaign it reads counters, and sums by minute only of those on the
-// page or near a limit.
+// CampaignOverview summarizes campaigns: running ones first, led by those needing attention. It
+// reads counters for every running campaign, but per-minute totals only for those on the page or
+// near a limit.
 func (e *Engine) CampaignOverview(ctx context.Context, c Call, q OverviewQuery) (*wire.CampaignOverview, error) {
 	return e.offers.CampaignOverview(ctx, c, q)
 }
 
-// WeekOverview sums up this week of the project beside the last one, as of the views.
+// WeekOverview compares this week with the previous one, as of the views.
 func (e *Engine) WeekOverview(ctx context.Context, c Call) (*wire.WeekOverview, error) {
 	return e.offers.WeekOverview(ctx, c)
 }
 
-// CampaignReport sums up a campaign by day. It has everything that was acknowledged before the
-// call.
+// CampaignReport returns a campaign's daily totals, including all previously acknowledged writes.
 func (e *Engine) CampaignReport(ctx context.Context, c Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
 	return e.offers.CampaignReport(ctx, c, ref, q)
 }
@@ -109,24 +104,24 @@ func (e *Engine) CampaignTiers(ctx context.Context, c Call, campaign string) (*w
 	return e.offers.CampaignTiers(ctx, c, campaign)
 }
 
-// CampaignTransactions lists the ledgers of all cards of a campaign as one. Vouchers that are no cards
-// have none.
+// CampaignTransactions lists the combined ledger of a campaign's cards. Other vouchers have no
+// ledger.
 func (e *Engine) CampaignTransactions(ctx context.Context, c Call, campaign string, p Page) (*wire.List[wire.Transaction], error) {
 	return e.offers.CampaignTransactions(ctx, c, campaign, p)
 }
 
-// Campaigns lists living campaigns.
+// Campaigns lists campaigns, excluding deleted ones.
 func (e *Engine) Campaigns(ctx context.Context, c Call, q CampaignQuery) (*wire.List[wire.Campaign], error) {
 	return e.offers.Campaigns(ctx, c, q)
 }
 
-// CreateCampaign opens a campaign. With more than one voucher a job makes the
-// codes; it was written with the campaign, so no crash separates them.
+// CreateCampaign creates a campaign. If it has more than one voucher, a generation job is created
+// atomically with it.
 func (e *Engine) CreateCampaign(ctx context.Context, c Call, req *wire.CampaignCreate) (*wire.Campaign, error) {
 	return e.offers.CreateCampaign(ctx, c, req)
 }
 
-// CreatePromotionStack puts tiers of a campaign together under one id.
+// CreatePromotionStack groups a campaign's tiers under one ID.
 func (e *Engine) CreatePromotionStack(ctx context.Context, c Call, campaign string, req *wire.PromotionStackCreate) (*wire.PromotionStack, error) {
 	return e.offers.CreatePromotionStack(ctx, c, campaign, req)
 }
@@ -137,23 +132,21 @@ func (e *Engine) CreatePromotionTier(ctx context.Context, c Call, campaign strin
 	return e.offers.CreatePromotionTier(ctx, c, campaign, req)
 }
 
-// CreateValidationRule makes a validation rule, which nothing follows yet.
+// CreateValidationRule creates an unassigned validation rule.
 func (e *Engine) CreateValidationRule(ctx context.Context, c Call, req *wire.ValidationRuleCreate) (*wire.ValidationRule, error) {
 	return e.offers.CreateValidationRule(ctx, c, req)
 }
 
-// CreateVoucher issues one code: the given text, or with an empty one a text
-// that is drawn.
+// CreateVoucher issues a voucher, generating the code if it is empty.
 func (e *Engine) CreateVoucher(ctx context.Context, c Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
 	return e.offers.CreateVoucher(ctx, c, code, req)
 }
 
-// Default is the embedding program's own call on the project default, with all
-// rights.
+// Default returns a Call with full access to the default project, for embedding programs.
 func (e *Engine) Default() Call { return e.offers.Default() }
 
-// DeleteCampaign ends a campaign and its codes. Redemptions stay. What is left to
-// do after the fences is the job's, which the answer names.
+// DeleteCampaign deletes a campaign and its codes, keeping its redemptions. The returned job
+// finishes the cleanup.
 func (e *Engine) DeleteCampaign(ctx context.Context, c Call, ref string) (*wire.Accepted, error) {
 	return e.offers.DeleteCampaign(ctx, c, ref)
 }
@@ -168,57 +161,55 @@ func (e *Engine) DeletePromotionTier(ctx context.Context, c Call, id string) err
 	return e.offers.DeletePromotionTier(ctx, c, id)
 }
 
-// DeleteValidationRule deletes a rule that nothing follows.
+// DeleteValidationRule deletes an unassigned rule.
 func (e *Engine) DeleteValidationRule(ctx context.Context, c Call, id string) error {
 	return e.offers.DeleteValidationRule(ctx, c, id)
 }
 
-// DeleteVoucher ends a code. Its redemptions stay.
+// DeleteVoucher deletes a code, keeping its redemptions.
 func (e *Engine) DeleteVoucher(ctx context.Context, c Call, ref string) error {
 	return e.offers.DeleteVoucher(ctx, c, ref)
 }
 
-// EventsFrom returns the cursor before everything that happened from an instant on.
+// EventsFrom returns a cursor for events at or after the given time.
 func (e *Engine) EventsFrom(ctx context.Context, c Call, at wire.Time) (string, error) {
 	return e.offers.EventsFrom(ctx, c, at)
 }
 
-// EventsNow returns the cursor behind every event that was acknowledged before
-// the call; what follows it happens from now on.
+// EventsNow returns a cursor after all previously acknowledged events.
 func (e *Engine) EventsNow(ctx context.Context, c Call) (string, error) {
 	return e.offers.EventsNow(ctx, c)
 }
 
-// Find returns what a text leads to, the most certain first.
+// Find searches for objects matching text, best match first.
 func (e *Engine) Find(ctx context.Context, c Call, text string) (*wire.List[wire.Found], error) {
 	return e.offers.Find(ctx, c, text)
 }
 
-// Nodes asks all nodes how they are, and says of each whether the others can do without it. It waits
-// for no leader: who asks has reason to think that there is none.
+// Nodes returns each node's status and whether it is safe to stop. It works without a leader.
 func (e *Engine) Nodes(ctx context.Context, c Call) (*wire.List[wire.Node], error) {
 	return e.offers.Nodes(ctx, c)
 }
 
-// OwnProject refuses a project to which the caller's key does not belong. The paths of the
-// management API name one.
+// OwnProject returns an error unless the caller's key belongs to project, as named in a management
+// API path.
 func (e *Engine) OwnProject(ctx context.Context, c Call, project string) error {
 	return e.offers.OwnProject(ctx, c, project)
 }
 
-// Picture draws a code by the id in its address, with .png, .svg or nothing behind it.
+// Picture renders a code as an image. id comes from the image URL and may end in .png or .svg.
 func (e *Engine) Picture(id string) (image []byte, contentType string, err error) {
 	return e.offers.Picture(id)
 }
 
-// PointsExpiration lists when the points of a card end, what ends first first.
+// PointsExpiration lists a card's point expirations, earliest first.
 func (e *Engine) PointsExpiration(ctx context.Context, c Call, program string, ref string, p Page) (*wire.List[wire.PointsBucket], error) {
 	return e.offers.PointsExpiration(ctx, c, program, ref, p)
 }
 
-// Preflight says what would come of a campaign before it starts, or of a change before it is made:
-// what it can cost, how easily its codes are guessed, and which offers apply beside it. It changes
-// nothing. The carts are decided on by the functions of a redemption, at the campaign's start.
+// Preflight previews a campaign or a change to it: potential cost, guessability of codes and
+// overlapping offers. Sample carts are evaluated like redemptions at the campaign's start. It
+// writes nothing.
 func (e *Engine) Preflight(ctx context.Context, c Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
 	return e.offers.Preflight(ctx, c, ref, req)
 }
@@ -243,67 +234,58 @@ func (e *Engine) PromotionTiers(ctx context.Context, c Call, q TierQuery) (*wire
 	return e.offers.PromotionTiers(ctx, c, q)
 }
 
-// RuleAssignments lists what follows validation rules.
+// RuleAssignments lists validation rule assignments.
 func (e *Engine) RuleAssignments(ctx context.Context, c Call, query AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
 	return e.offers.RuleAssignments(ctx, c, query)
 }
 
-// SetCampaignEnabled switches a campaign. When it returns off, no redemption of
-// any of its codes that comes later passes, on any node (P7).
+// SetCampaignEnabled enables or disables a campaign for all later redemptions on every node (P7).
 func (e *Engine) SetCampaignEnabled(ctx context.Context, c Call, ref string, on bool) (*wire.Campaign, error) {
 	return e.offers.SetCampaignEnabled(ctx, c, ref, on)
 }
 
-// SetPromotionTierEnabled switches a tier. When it returns off, no redemption of it that comes
-// later passes, on any node (P7).
+// SetPromotionTierEnabled enables or disables a tier for all later redemptions on every node (P7).
 func (e *Engine) SetPromotionTierEnabled(ctx context.Context, c Call, id string, on bool) (*wire.PromotionTier, error) {
 	return e.offers.SetPromotionTierEnabled(ctx, c, id, on)
 }
 
-// SetVoucherEnabled switches a code. When it returns, no redemption of the code
-// that comes later passes, or none is refused for it (P7).
+// SetVoucherEnabled enables or disables a code for all later redemptions (P7).
 func (e *Engine) SetVoucherEnabled(ctx context.Context, c Call, ref string, on bool) (*wire.Voucher, error) {
 	return e.offers.SetVoucherEnabled(ctx, c, ref, on)
 }
 
-// TestValidationRule says what a validation rule, or a draft of it, would do to orders: those of the
-// request, or the last ones that were redeemed. It changes nothing. What a rule counts is taken for
-// unused.
+// TestValidationRule evaluates a rule or draft against the given orders or recently redeemed ones.
+// It treats the rule's counters as zero and writes nothing.
 func (e *Engine) TestValidationRule(ctx context.Context, c Call, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
 	return e.offers.TestValidationRule(ctx, c, id, req)
 }
 
-// UnassignValidationRule ends an assignment. When it returns, redemptions pass without the
-// rule.
+// UnassignValidationRule removes a rule assignment for all later redemptions.
 func (e *Engine) UnassignValidationRule(ctx context.Context, c Call, id string, assignment string) error {
 	return e.offers.UnassignValidationRule(ctx, c, id, assignment)
 }
 
-// UpdateCampaign changes the fields that the request names and no others. When
-// it returns, redemptions follow the new ones on every node (P7).
+// UpdateCampaign updates the given fields, for all later redemptions on every node (P7).
 func (e *Engine) UpdateCampaign(ctx context.Context, c Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
 	return e.offers.UpdateCampaign(ctx, c, ref, req)
 }
 
-// UpdatePromotionStack changes what the request names. When it returns, each redemption follows it
-// (P7).
+// UpdatePromotionStack updates the given fields, for all later redemptions (P7).
 func (e *Engine) UpdatePromotionStack(ctx context.Context, c Call, campaign string, id string, req *wire.PromotionStackUpdate) (*wire.PromotionStack, error) {
 	return e.offers.UpdatePromotionStack(ctx, c, campaign, id, req)
 }
 
-// UpdatePromotionTier changes what the request names.
+// UpdatePromotionTier updates the given fields of a tier.
 func (e *Engine) UpdatePromotionTier(ctx context.Context, c Call, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error) {
 	return e.offers.UpdatePromotionTier(ctx, c, id, req)
 }
 
-// UpdateValidationRule changes what the request names. When it returns, each redemption of
-// each campaign that follows the rule follows the new one (P7).
+// UpdateValidationRule updates the given fields, for all later redemptions that use the rule (P7).
 func (e *Engine) UpdateValidationRule(ctx context.Context, c Call, id string, req *wire.ValidationRuleUpdate) (*wire.ValidationRule, error) {
 	return e.offers.UpdateValidationRule(ctx, c, id, req)
 }
 
-// UpdateVoucher changes the fields that the request names and no others, and of metadata the
-// keys.
+// UpdateVoucher updates the given fields, merging metadata by key.
 func (e *Engine) UpdateVoucher(ctx context.Context, c Call, ref string, req *wire.VoucherUpdate) (*wire.Voucher, error) {
 	return e.offers.UpdateVoucher(ctx, c, ref, req)
 }
@@ -313,7 +295,7 @@ func (e *Engine) ValidationRule(ctx context.Context, c Call, id string) (*wire.V
 	return e.offers.ValidationRule(ctx, c, id)
 }
 
-// ValidationRuleAssignments lists what follows a rule. Of one that is not there the list is empty.
+// ValidationRuleAssignments lists a rule's assignments. An unknown rule has none.
 func (e *Engine) ValidationRuleAssignments(ctx context.Context, c Call, id string, p Page) (*wire.List[wire.RuleAssignment], error) {
 	return e.offers.ValidationRuleAssignments(ctx, c, id, p)
 }
@@ -334,12 +316,12 @@ func (e *Engine) Vouchers(ctx context.Context, c Call, q VoucherQuery) (*wire.Li
 	return e.offers.Vouchers(ctx, c, q)
 }
 
-// CampaignTotals is CampaignSummary in the shape of Voucherify's description.
+// CampaignTotals is CampaignSummary in Voucherify's format.
 func (e *Engine) CampaignTotals(ctx context.Context, c Call, ref string) (*wire.CampaignTotals, error) {
 	return e.offers.CampaignTotals(ctx, c, ref)
 }
 
-// EndPINWait lets a card take its PIN again at once, and forgets the wrong ones.
+// EndPINWait clears a card's PIN lockout and failed attempts.
 func (e *Engine) EndPINWait(ctx context.Context, c Call, ref string) (*wire.Voucher, error) {
 	return e.offers.EndPINWait(ctx, c, ref)
 }

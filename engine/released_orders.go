@@ -7,21 +7,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What programs ask of offers about orders, redemptions and customers, under the names that this package has always had.
-
-// BeginWave says that several requests have arrived together. What RedeemLater has to write for them
-// until the wave ends, which must be soon, is written together.
+// BeginWave marks the arrival of several requests. RedeemLater batches their writes until the wave
+// ends, so end it promptly.
 func (e *Engine) BeginWave() Wave { return e.offers.BeginWave() }
 
-// ChangeBalance adds to a gift card or a loyalty card, or takes from it. A source id names
-// the change and is its key, whatever the header says: who tries again with a new header,
-// as a client does that makes one for each call, does not move the money twice. Without a
-// source id the key is the header's (P3).
+// ChangeBalance credits or debits a gift or loyalty card. A source ID overrides the call's
+// idempotency key (P3), so a retry with a new key cannot move money twice.
 func (e *Engine) ChangeBalance(ctx context.Context, c Call, ref string, req *wire.BalanceChange) (*wire.BalanceResponse, error) {
 	return e.offers.ChangeBalance(ctx, c, ref, req)
 }
 
-// Consents lists what customers can agree to.
+// Consents lists the available consents.
 func (e *Engine) Consents(ctx context.Context, c Call) (*wire.Consents, error) {
 	return e.offers.Consents(ctx, c)
 }
@@ -36,49 +32,47 @@ func (e *Engine) CustomerSegments(ctx context.Context, c Call, ref string) (*wir
 	return e.offers.CustomerSegments(ctx, c, ref)
 }
 
-// Customers lists customers. A page by the SDK's starting_after is extended to
-// the end of its last millisecond, or those of one instant would be lost.
+// Customers lists customers. A page requested with starting_after extends through its last
+// millisecond, so that ties are not skipped.
 func (e *Engine) Customers(ctx context.Context, c Call, q CustomerQuery) (*wire.List[wire.CustomerAnswer], error) {
 	return e.offers.Customers(ctx, c, q)
 }
 
-// DeleteCustomer forgets a customer: the key of the profile is destroyed, soon
-// also in the log and the snapshots (node/erase.go). Backups made before still have it.
-// Redemptions keep an id that means nobody.
+// DeleteCustomer erases a customer by destroying the profile's encryption key, which is purged from
+// the log and snapshots soon after. Earlier backups still contain it. Redemptions keep an anonymous
+// ID.
 func (e *Engine) DeleteCustomer(ctx context.Context, c Call, ref string) error {
 	return e.offers.DeleteCustomer(ctx, c, ref)
 }
 
-// DeleteCustomerPermanently is DeleteCustomer, with the answer that clients of the older path read.
+// DeleteCustomerPermanently is DeleteCustomer with the legacy endpoint's response.
 func (e *Engine) DeleteCustomerPermanently(ctx context.Context, c Call, ref string) (*wire.PermanentDeletion, error) {
 	return e.offers.DeleteCustomerPermanently(ctx, c, ref)
 }
 
-// Explain runs the functions that decide, with a trace: every check in order,
-// actual against wanted, at the present or at a time that the request names. It
-// changes nothing.
+// Explain traces a redemption's checks in order, with expected and actual values, now or at a
+// requested time. It writes nothing.
 func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
 	return e.offers.Explain(ctx, c, req)
 }
 
-// Prospect says what would refuse a code now, whatever is bought and wherever, and what the code asks of a sale. id is that
-// of a code, or of a campaign for a code that it could give. Without a customer, what is asked of one is left out.
+// Prospect reports a code's purchase requirements and any decline reason that is independent of
+// cart and store. id is a code's ID, or a campaign's for a code it could issue. Customer checks are
+// skipped if customer is "".
 func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wire.ExplainedRedeemable, error) {
 	return e.offers.Prospect(ctx, c, id, customer)
 }
 
-// Liability says what was owed on gift cards at two instants and what moved between
-// them. Up to an instant that is past the answer is final: the same question gets the
-// same answer for ever. Without one it has everything that was acknowledged before the
-// call.
+// Liability reports the opening and closing gift card liability and the movements between them. A
+// report that ends in the past is final. One without an end includes all previously acknowledged
+// writes.
 func (e *Engine) Liability(ctx context.Context, c Call, q LiabilityQuery) (*wire.Liability, error) {
 	return e.offers.Liability(ctx, c, q)
 }
 
-// MergeCustomers makes two customers one: the one that ref names stays, and the one that
-// the request names leads there from then on, with every id and name. Counts of limits
-// are the sum over both, codes that either holds may be used, and what the profile of the
-// first does not say is taken from the other. It cannot be undone.
+// MergeCustomers irreversibly merges the request's customer into ref. All identifiers then resolve
+// to ref, limit usage is summed, codes of both remain usable, and empty profile fields are filled
+// from the merged customer.
 func (e *Engine) MergeCustomers(ctx context.Context, c Call, ref string, req *wire.CustomerMerge) (*wire.CustomerAnswer, error) {
 	return e.offers.MergeCustomers(ctx, c, ref, req)
 }
@@ -88,13 +82,13 @@ func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalc
 	return e.offers.Order(ctx, c, ref)
 }
 
-// Orders lists orders: what the shop wrote down, and what was redeemed on.
+// Orders lists orders, whether created directly or by a redemption.
 func (e *Engine) Orders(ctx context.Context, c Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
 	return e.offers.Orders(ctx, c, q)
 }
 
-// PutCustomer creates a customer, or with a known id or source id changes the
-// fields that the request has. Without both the key decides who is created.
+// PutCustomer upserts a customer by ID or source ID. With neither, the idempotency key identifies
+// the new customer.
 func (e *Engine) PutCustomer(ctx context.Context, c Call, req *wire.Customer) (*wire.CustomerAnswer, error) {
 	return e.offers.PutCustomer(ctx, c, req)
 }
@@ -104,33 +98,29 @@ func (e *Engine) PutOrder(ctx context.Context, c Call, req *wire.OrderPut) (*wir
 	return e.offers.PutOrder(ctx, c, req)
 }
 
-// Qualify finds what a customer may use on an order: the best deal first, each offer alone on the
-// order as it came. Limits, budgets, dates and rules are those of a redemption.
+// Qualify lists the offers a customer can use on an order, best first. Each is evaluated
+// independently, with the same checks as a redemption.
 func (e *Engine) Qualify(ctx context.Context, c Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	return e.offers.Qualify(ctx, c, req)
 }
 
-// Redeem uses the codes of a request once, durably, all or none of them, or says why not.
-// out is filled on success.
+// Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	return e.offers.Redeem(ctx, c, req, out)
 }
 
-// RedeemBatch redeems up to wire.BatchMax items, each on its own, and answers
-// all of them in order. Commands of one shard travel in as few log entries as
-// fit; a key that comes twice is answered the second time with the first's
-// outcome.
+// RedeemBatch redeems up to wire.BatchMax independent items, in as few log entries as possible, and
+// returns results in order. A repeated idempotency key gets the first item's outcome.
 func (e *Engine) RedeemBatch(ctx context.Context, c Call, req *wire.BatchRequest, out *wire.BatchResponse) error {
 	return e.offers.RedeemBatch(ctx, c, req, out)
 }
 
-// RedeemLater is Redeem for who does not wait for the disk. A waiting goroutine
-// keeps its stack and its buffers while hundreds of others pass through the
-// processor's cache, and pays for that when it wakes up.
+// RedeemLater is an asynchronous Redeem that avoids parking a goroutine, whose stack and buffers
+// would go cold in the CPU cache.
 //
-// With later false the redemption is over, out is filled or the error says why not,
-// and to is not told. With later true to will be told; until then req and out belong
-// to the engine. What has no need of the log is never later.
+// If isLater is false, the result is in out or err and the callback is not called; that is always
+// so when no log write is needed. Otherwise the engine owns req and out until it calls the
+// callback.
 func (e *Engine) RedeemLater(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
 	return e.offers.RedeemLater(ctx, c, req, out, to)
 }
@@ -140,81 +130,77 @@ func (e *Engine) Redemption(ctx context.Context, c Call, id string) (*wire.Redem
 	return e.offers.Redemption(ctx, c, id)
 }
 
-// Redemptions lists redemptions by what the query filters. Rollbacks are in the list of
-// their code, and here if the query asks for them.
+// Redemptions lists matching redemptions, and rollbacks if the query requests them.
 func (e *Engine) Redemptions(ctx context.Context, c Call, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
 	return e.offers.Redemptions(ctx, c, q)
 }
 
-// RefusalCounts counts what the nodes refused. The answer says of which time all
-// counters are kept, how many seconds crashes may have taken out of it, and which nodes are
-// missing in it.
+// RefusalCounts counts declines across nodes. The result includes the retained time range, the
+// seconds possibly lost to crashes, and any missing nodes.
 func (e *Engine) RefusalCounts(ctx context.Context, c Call, q RefusalCountQuery) (*wire.RefusalCounts, error) {
 	return e.offers.RefusalCounts(ctx, c, q)
 }
 
-// Refusals lists the redemptions that the nodes refused lately, the newest
-// first. They are in memory only: Kept says since when, how many have been
-// dropped, and which nodes did not answer.
+// Refusals lists recently declined redemptions from memory, newest first. Kept reports the period
+// covered, the number dropped, and unresponsive nodes.
 func (e *Engine) Refusals(ctx context.Context, c Call, q RefusalQuery) (*wire.List[wire.Refusal], error) {
 	return e.offers.Refusals(ctx, c, q)
 }
 
-// ReleaseSession lets go what a session holds of a code. It is done also where nothing
-// is held any more: a session that was over is no error of who lets it go.
+// ReleaseSession releases a session's reservation of a code. It succeeds even if the reservation
+// has expired.
 func (e *Engine) ReleaseSession(ctx context.Context, c Call, code string, key string) error {
 	return e.offers.ReleaseSession(ctx, c, code, key)
 }
 
-// EndSession lets go all that a session holds. It is done also where that is nothing.
+// EndSession releases all of a session's reservations, if any.
 func (e *Engine) EndSession(ctx context.Context, c Call, key string) error {
 	return e.offers.EndSession(ctx, c, key)
 }
 
-// BeyondLimitQuery asks for what was sold beyond the limit.
+// BeyondLimitQuery filters over-limit offline sales.
 type BeyondLimitQuery = offers.BeyondLimitQuery
 
-// BeyondLimit lists what shops have given, and what could not be redeemed.
+// BeyondLimit lists discounts granted in offline sales that could not be redeemed.
 func (e *Engine) BeyondLimit(ctx context.Context, c Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
 	return e.offers.BeyondLimit(ctx, c, q)
 }
 
-// UpdateBeyondLimit says whether somebody has dealt with an entry.
+// UpdateBeyondLimit marks an over-limit sale as open or resolved.
 func (e *Engine) UpdateBeyondLimit(ctx context.Context, c Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
 	return e.offers.UpdateBeyondLimit(ctx, c, id, req)
 }
 
-// ChangeOrder changes an order that codes were redeemed on: other lines, another amount, other codes. What the order has
-// taken is its own, and nobody else can take it in between. ref is its id or source id; out is filled on success.
+// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
+// other orders in between. ref is an ID or source ID. It fills out on success.
 func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
 	return e.offers.ChangeOrder(ctx, c, ref, req, out)
 }
 
-// Return takes goods of an order back: it says what the customer gets for them, and gives
-// gift cards and budgets theirs, in one step. The codes stay used; who undoes the order
-// rolls it back. Both may happen to one order, in any sequence: what went back once is
-// not there to go back again.
+// Return records returned items, reports the customer's refund, and atomically credits gift cards
+// and budgets. Codes stay used; use Rollback to undo the order. The two can be combined in any
+// order without refunding anything twice.
 //
-// What the units are worth is computed here, from the records, and decided by the shard:
-// it takes the command only when no other return came in between.
+// Amounts are computed from stored records, and the shard accepts them only if no other return has
+// intervened.
 func (e *Engine) Return(ctx context.Context, c Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
 	return e.offers.Return(ctx, c, id, req)
 }
 
-// Rollback gives a redemption back: every counter that it took, and the credits,
-// all of them or a part. A key makes a retry safe; without one a second rollback
-// is already_rolled_back. The redemption that stands for several gives all of them back.
+// Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
+// back a parent reverses all its children. Without an idempotency key, a retry fails with
+// already_rolled_back.
 func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
 	return e.offers.Rollback(ctx, c, id, req)
 }
 
-// Rollbacks is Rollback with an answer for each redemption that was given back.
+// Rollbacks is Rollback with a result for each reversed redemption.
 func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	return e.offers.Rollbacks(ctx, c, id, req)
 }
 
-// SetEarlierOrders says what a customer ordered before the shop moved here. It is an order of the
-// journal that stands for many, and no list of orders has it. Saying it again replaces it.
+// SetEarlierOrders sets or replaces a customer's pre-migration order totals. They are journaled as
+// one summary order that lists omit.
 func (e *Engine) SetEarlierOrders(ctx context.Context, c Call, ref string, req *wire.EarlierOrders) (*wire.CustomerAnswer, error) {
 	return e.offers.SetEarlierOrders(ctx, c, ref, req)
 }
@@ -224,37 +210,35 @@ func (e *Engine) Timeline(ctx context.Context, c Call, code string, p Page) (*wi
 	return e.offers.Timeline(ctx, c, code, p)
 }
 
-// Transactions lists the ledger of a gift card or a loyalty card. The amounts of all its entries sum up
-// to what the card holds.
+// Transactions lists a gift or loyalty card's ledger, whose amounts sum to its balance.
 func (e *Engine) Transactions(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.Transaction], error) {
 	return e.offers.Transactions(ctx, c, code, p)
 }
 
-// UpdateConsents keeps what a customer agrees to, and what not.
+// UpdateConsents grants or withdraws a customer's consents.
 func (e *Engine) UpdateConsents(ctx context.Context, c Call, customer string, said map[string]bool) error {
 	return e.offers.UpdateConsents(ctx, c, customer, said)
 }
 
-// UpdateCustomer changes the fields that the request names, and of metadata the keys; null
-// clears one. An address is one field: half of two would be nobody's.
+// UpdateCustomer updates the given fields; null clears one. Metadata is merged by key, and an
+// address is replaced whole.
 func (e *Engine) UpdateCustomer(ctx context.Context, c Call, ref string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
 	return e.offers.UpdateCustomer(ctx, c, ref, req)
 }
 
-// UpdateOrder changes the fields that the request has, and of metadata the keys.
+// UpdateOrder updates the given fields, merging metadata by key.
 func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
 	return e.offers.UpdateOrder(ctx, c, ref, req)
 }
 
-// Validate says what a redemption of the same request would get now. It changes
-// nothing and promises nothing for later: only redeeming counts, or a session, which
-// reserves what is applicable.
+// Validate returns the result that redeeming the request would have now. It guarantees nothing for
+// later unless the request has a session, which reserves the applicable codes.
 func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
 	return e.offers.Validate(ctx, c, req, out)
 }
 
-// ValidatePromotions finds the promotion tiers that apply to an order now, the best first: each
-// to the order as it came, as if it were the only one.
+// ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
+// independently.
 func (e *Engine) ValidatePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	return e.offers.ValidatePromotions(ctx, c, req)
 }

@@ -6,8 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What programs ask of offers about products, segments and metadata, under the names that this package has always had.
-
 // Categories lists categories.
 func (e *Engine) Categories(ctx context.Context, c Call, p Page) (*wire.List[wire.Category], error) {
 	return e.offers.Categories(ctx, c, p)
@@ -23,14 +21,12 @@ func (e *Engine) CollectionProducts(ctx context.Context, c Call, ref string, p P
 	return e.offers.CollectionProducts(ctx, c, ref, p)
 }
 
-// CreateProductCollection creates a collection of the products and SKUs that the request
-// lists, or of those that meet its filter whenever somebody asks.
+// CreateProductCollection creates a static or filter-based collection of products and SKUs.
 func (e *Engine) CreateProductCollection(ctx context.Context, c Call, req *wire.ProductCollectionCreate) (*wire.ProductCollection, error) {
 	return e.offers.CreateProductCollection(ctx, c, req)
 }
 
-// CreateSegment creates a segment of the customers that the request lists, or of those who
-// meet its filter whenever somebody asks.
+// CreateSegment creates a static or filter-based customer segment.
 func (e *Engine) CreateSegment(ctx context.Context, c Call, req *wire.SegmentCreate) (*wire.Segment, error) {
 	return e.offers.CreateSegment(ctx, c, req)
 }
@@ -60,18 +56,18 @@ func (e *Engine) DeleteSKU(ctx context.Context, c Call, product string, ref stri
 	return e.offers.DeleteSKU(ctx, c, product, ref)
 }
 
-// DeleteSegment deletes a segment. What asks for it gets no answer from then on.
+// DeleteSegment deletes a segment. References to it no longer resolve.
 func (e *Engine) DeleteSegment(ctx context.Context, c Call, ref string) error {
 	return e.offers.DeleteSegment(ctx, c, ref)
 }
 
-// MetadataSchema reads a schema by its id, or by what it is about.
+// MetadataSchema returns a schema by ID or object type.
 func (e *Engine) MetadataSchema(ctx context.Context, c Call, ref string) (*wire.MetadataSchema, error) {
 	return e.offers.MetadataSchema(ctx, c, ref)
 }
 
-// MetadataSchemas lists schemas that filters let through, as in Page; ref is the name under which
-// the list carries them.
+// MetadataSchemas lists the schemas matching filters, in the syntax of Page. ref names the list's
+// data field.
 func (e *Engine) MetadataSchemas(ctx context.Context, c Call, ref string, filters string) (*wire.List[wire.MetadataSchema], error) {
 	return e.offers.MetadataSchemas(ctx, c, ref, filters)
 }
@@ -96,20 +92,18 @@ func (e *Engine) Products(ctx context.Context, c Call, p Page) (*wire.List[wire.
 	return e.offers.Products(ctx, c, p)
 }
 
-// PutCategory changes the category that ref names. Without ref it creates one, or changes the
-// one of that name.
+// PutCategory updates the category ref or, if ref is "", upserts one by name.
 func (e *Engine) PutCategory(ctx context.Context, c Call, ref string, req *wire.CategoryPut) (*wire.Category, error) {
 	return e.offers.PutCategory(ctx, c, ref, req)
 }
 
-// PutMetadataSchema changes the schema that ref names. Without ref it creates one, or changes
-// the one that is about the same objects. It holds for what is written from then on.
+// PutMetadataSchema updates the schema ref or, if ref is "", upserts one by object type. It applies
+// only to later writes.
 func (e *Engine) PutMetadataSchema(ctx context.Context, c Call, ref string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error) {
 	return e.offers.PutMetadataSchema(ctx, c, ref, req)
 }
 
-// PutProduct changes the product that ref names. Without one it changes the product that has
-// the id or the source id of the request, or creates it.
+// PutProduct updates the product ref or, if ref is "", upserts one by ID or source ID.
 func (e *Engine) PutProduct(ctx context.Context, c Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
 	return e.offers.PutProduct(ctx, c, ref, req)
 }
@@ -139,7 +133,7 @@ func (e *Engine) Segments(ctx context.Context, c Call, p Page) (*wire.List[wire.
 	return e.offers.Segments(ctx, c, p)
 }
 
-// UpdateProductCollection gives a collection another name, or another filter. When it returns, redemptions follow.
+// UpdateProductCollection changes a collection's name or filter, for all later redemptions.
 func (e *Engine) UpdateProductCollection(ctx context.Context, c Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	return e.offers.UpdateProductCollection(ctx, c, ref, req)
 }

@@ -11,10 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// Copy copies the segments of a directory into another, which it makes, up to the one
-// that holds the record last, and verifies every byte on the way. The copy is durable
-// when Copy returns. A directory that does not exist has no segments. It returns the
-// bytes that were copied, and the last record of the copy.
+// Copy durably copies and verifies the segments of dir up to the one containing record last,
+// creating target. A missing dir counts as empty. It returns the bytes copied and the copy's last
+// record.
 func Copy(from vfs.FS, dir string, to vfs.FS, target string, last uint64) (bytes int64, end uint64, err error) {
 	bytes, end, err = copyAll(from, dir, to, target, last)
 	if err != nil {
@@ -23,7 +22,7 @@ func Copy(from vfs.FS, dir string, to vfs.FS, target string, last uint64) (bytes
 	return bytes, end, err
 }
 
-// Verify reads the segments of a directory up to the one that holds the record last, as Copy does.
+// Verify checks the segments of dir up to the one containing record last.
 func Verify(fsys vfs.FS, dir string, last uint64) error {
 	if _, _, err := copyAll(fsys, dir, nil, "", last); err != nil {
 		return fmt.Errorf("verify the history in %s: %w", dir, err)
@@ -31,7 +30,7 @@ func Verify(fsys vfs.FS, dir string, last uint64) error {
 	return nil
 }
 
-// copyAll copies nothing where to is nil.
+// copyAll only verifies if to is nil.
 func copyAll(from vfs.FS, dir string, to vfs.FS, target string, last uint64) (bytes int64, end uint64, err error) {
 	names, err := segmentNames(from, dir)
 	if errors.Is(err, fs.ErrNotExist) && last == 0 {

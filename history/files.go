@@ -8,19 +8,17 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// openFilesMax bounds the descriptors of one history. There are tens of thousands of
-// segments after a year, and a process may be allowed four thousand files: so they are
-// opened when they are read. Most questions are about the newest few.
+// openFilesMax bounds the open descriptors. A year produces tens of thousands of segments, more
+// than a process may open, and most reads hit the newest few.
 const openFilesMax = 16
 
-// files opens the segments of a directory for those who read them, and keeps the ones
-// that were read last. It may be used from any number of goroutines.
+// files is an LRU cache of open segment files. It is safe for concurrent use.
 type files struct {
 	fs  vfs.FS
 	dir string
 
 	mu   sync.Mutex // guards the fields below
-	idle sync.Cond  // somebody has read to the end
+	idle sync.Cond  // signaled when a file has no readers
 	open []*openFile
 }
 
@@ -36,7 +34,7 @@ func newFiles(fsys vfs.FS, dir string) *files {
 	return f
 }
 
-// file reads one segment, wherever its descriptor comes from.
+// file reads a segment through the cache.
 type file struct {
 	files *files
 	name  string
@@ -51,14 +49,14 @@ func (f file) ReadAt(b []byte, at int64) (int, error) {
 	return o.ReadAt(b, at)
 }
 
-// take returns the file for one read. It waits where all places are being read from.
+// take pins a file for one read, blocking while all cached files are in use.
 func (f *files) take(name string) (*openFile, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for {
 		if i := slices.IndexFunc(f.open, func(o *openFile) bool { return o.name == name }); i >= 0 {
 			o := f.open[i]
-			f.open = append(slices.Delete(f.open, i, i+1), o) // the last to go
+			f.open = append(slices.Delete(f.open, i, i+1), o) // most recently used
 			o.readers++
 			return o, nil
 		}
@@ -93,8 +91,7 @@ func (f *files) give(o *openFile) {
 	}
 }
 
-// forget closes a file that nobody reads and that is to be removed: another may get its
-// name.
+// forget closes an unused file before its removal, since the name may be reused.
 func (f *files) forget(name string) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -107,7 +104,7 @@ func (f *files) forget(name string) error {
 	return gone.Close()
 }
 
-// close closes what is open. Nobody reads any more.
+// close closes all files. There must be no readers.
 func (f *files) close() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()

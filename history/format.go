@@ -8,17 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// A segment, little-endian, with CRC-32C everywhere:
+// A segment is little-endian and uses CRC-32C:
 //
 //	header   "SCHS" | version u16 | 0 u16 | first u64 | digest before u64 | CRC u32
-//	records  of each: length u32 | CRC of sequence and record u32 | record
-//	indexes  by sequence, by id, by trace; see table.go
-//	groups   the newest number of every group up to here u32 ×4096 | CRC u32
+//	records  each: length u32 | CRC of sequence and record u32 | record
+//	indexes  by sequence, by ID, by trace; see table.go
+//	groups   highest number so far in each group u32 ×4096 | CRC u32
 //	filter   words u64 … | CRC u32
 //	footer   see below | CRC u32
 //
-// The file's name says the first and the last sequence; the footer is found from the
-// file's end.
+// The file name holds the first and last sequence.
 const (
 	magic       = "SCHS"
 	version     = 1
@@ -30,19 +29,19 @@ const (
 
 // Bounds of a segment.
 const (
-	// SegmentRecordsMax bounds what a writer holds to sort the indexes: 36 MiB.
+	// SegmentRecordsMax limits the writer's index memory to 36 MiB.
 	SegmentRecordsMax = 1 << 20
-	// SegmentBytesMax bounds the records of a segment, so that a copy of it is short.
+	// SegmentBytesMax bounds a segment's record data, so that it is quick to copy.
 	SegmentBytesMax = 512 << 20
 	// RecordBytesMax bounds one record, far above what a journal writes.
 	RecordBytesMax = 1 << 20
-	// Groups is how many groups of ids there are. Numbers of a group ascend with the
-	// records, so the newest of each tells which segment an id is in.
+	// Groups is the number of ID groups. Numbers ascend within a group, so each segment's maximum
+	// locates an ID.
 	Groups      = 4096
 	groupsBytes = Groups*4 + 4
 )
 
-// Errors. ErrNotFound is an answer; every other error of a read is about the storage.
+// Read errors. All except ErrNotFound indicate a storage problem.
 var (
 	ErrNotFound = errors.New("history: no such record")
 	ErrDamaged  = errors.New("history: damaged")
@@ -68,7 +67,6 @@ func decodeHeader(b []byte) (first, chain uint64, err error) {
 	return le.Uint64(b[8:]), le.Uint64(b[16:]), nil
 }
 
-// appendFrame appends one record as the file has it.
 func appendFrame(dst []byte, seq uint64, record []byte) []byte {
 	le := binary.LittleEndian
 	dst = le.AppendUint32(dst, uint32(len(record)))
@@ -78,7 +76,7 @@ func appendFrame(dst []byte, seq uint64, record []byte) []byte {
 	return append(dst, record...)
 }
 
-// frameSize is the whole size of a frame from its beginning.
+// frameSize returns the total size of the frame that starts b.
 func frameSize(b []byte) (int, error) {
 	if len(b) < frameBytes {
 		return 0, damaged("record beyond the end")
@@ -100,9 +98,9 @@ func decodeFrame(b []byte, seq uint64) ([]byte, error) {
 	return b[frameBytes:], nil
 }
 
-// footer says where everything is.
+// footer locates the sections of a segment.
 type footer struct {
-	last, chain           uint64 // and the digest of the journal up to there
+	last, chain           uint64 // last sequence and the journal digest up to it
 	firstStamp, lastStamp int64
 	first, dataEnd        uint64
 	tables                [3]place
@@ -111,7 +109,7 @@ type footer struct {
 	filterHashes          uint64
 }
 
-// place is where a table is: its pages, and behind them its first keys.
+// place locates a table's pages and first keys.
 type place struct{ at, entries, firstKeys uint64 }
 
 // Tables of a segment, in the order of the file.
@@ -153,8 +151,7 @@ func (f *footer) decode(b []byte) error {
 	return nil
 }
 
-// sound reports whether the parts lie where a writer puts them, in a file of a size.
-// Everything that is allocated by these numbers is bounded by the file.
+// sound checks the section layout against the file size, which thereby bounds all allocations.
 func (f *footer) sound(size uint64) bool {
 	n := f.last - f.first + 1
 	if f.first == 0 || f.last < f.first || n > SegmentRecordsMax || f.dataEnd > SegmentBytesMax+headerBytes+RecordBytesMax+frameBytes {

@@ -1,7 +1,6 @@
 package history
 
-// Info is what somebody who copies segments has to know of one. Two with the same name and the same
-// digest have the same bytes (H3).
+// Info describes a segment. Equal names and digests imply equal bytes (H3).
 type Info struct {
 	Name      string // of its file
 	LastStamp int64  // of its newest record

@@ -10,11 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// A segment that got its name and could then not be taken in is removed. Where that
-// fails as well, it stays beside the one of the next attempt, which may end elsewhere.
+// A renamed segment that fails to open is removed. If that fails too, it may overlap the segment of
+// the next attempt.
 
-// dropAhead removes what an attempt before this one left behind the last record: nobody
-// has seen it.
+// dropAhead removes unpublished segments that a failed attempt left after last.
 func (s *Store) dropAhead(last uint64) error {
 	names, err := segmentNames(s.cfg.FS, s.cfg.Dir)
 	if err != nil {
@@ -30,9 +29,8 @@ func (s *Store) dropAhead(last uint64) error {
 	return nil
 }
 
-// dropPrefixes removes segments whose every record is also in the next one, which
-// begins with the same. Two that differ in a record are damage. Names are in order:
-// of two that begin with the same record, the shorter is first.
+// dropPrefixes removes each segment that is a prefix of the next. Overlapping segments that differ
+// are corrupt. names must be sorted.
 func dropPrefixes(fsys vfs.FS, dir string, names []string) ([]string, error) {
 	for i := 0; i+1 < len(names); {
 		first, _, _ := parseName(names[i])
@@ -51,8 +49,7 @@ func dropPrefixes(fsys vfs.FS, dir string, names []string) ([]string, error) {
 	return names, nil
 }
 
-// isPrefix reads both whole: the one that stays must be sound. The bytes in front
-// of the indexes are the same where the records are (H3).
+// isPrefix verifies both segments and compares their record bytes (H3).
 func isPrefix(fsys vfs.FS, dir, short, long string) error {
 	a, err := verifySegment(fsys, dir, short)
 	if err != nil {

@@ -14,9 +14,9 @@ import (
 
 const (
 	segmentSuffix = ".segment"
-	// unfinishedName is what Write has not renamed yet.
+	// unfinishedName is the temporary file of Write.
 	unfinishedName = "next.new"
-	// guessBytes is read of a record at once: most are shorter.
+	// guessBytes covers most records in a single read.
 	guessBytes = 512
 )
 
@@ -33,7 +33,7 @@ func parseName(name string) (first, last uint64, ok bool) {
 	return first, last, err == nil && n == 2 && segmentName(first, last) == name
 }
 
-// segment is a file that was opened once. Everything but filter is fixed since.
+// segment is an opened segment. All fields except filter are immutable.
 type segment struct {
 	footer
 	name        string
@@ -105,10 +105,8 @@ func readFull(f io.ReaderAt, b []byte, at int64) error {
 	return nil
 }
 
-// filterBytes is what the filter takes, on disk and in memory.
 func (g *segment) filterBytes() int64 { return int64(g.filterWords) * 8 }
 
-// loadFilter brings the filter into memory.
 func (g *segment) loadFilter() error {
 	if g.filterWords == 0 {
 		return nil
@@ -150,9 +148,8 @@ func (g *segment) memory() (n int64) {
 	return n + int64(len(g.groups))*4
 }
 
-// lookup appends the newest record under a key of an index that match takes; nil takes
-// any. The sequence of a record is not known before it is read: its frame is checked
-// against the one that seqOf finds in it.
+// lookup appends the newest record under key that satisfies match, which may be nil. seqOf extracts
+// the sequence needed to verify the checksum.
 func (g *segment) lookup(dst []byte, index int, key uint64, seqOf func([]byte) uint64, match func([]byte) bool) ([]byte, error) {
 	places, err := g.index[index].find(key, make([]uint32, 0, 8))
 	if err != nil {
@@ -170,7 +167,7 @@ func (g *segment) lookup(dst []byte, index int, key uint64, seqOf func([]byte) u
 	return dst, ErrNotFound
 }
 
-// read appends the record at a place.
+// read appends the record at an offset.
 func (g *segment) read(dst []byte, at uint32, seqOf func([]byte) uint64) ([]byte, error) {
 	if uint64(at) < headerBytes || uint64(at) >= g.dataEnd {
 		return dst, damaged("record offset")

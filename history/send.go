@@ -10,15 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// A node that was away gets the segments that it has missed from another one, one after the
-// other, and writes them itself: what it has then was verified record by record, and a copy
-// that was interrupted goes on behind the last whole segment.
+// A lagging node fetches missing segments from a peer and rewrites them, verifying each record. An
+// interrupted transfer resumes after the last complete segment.
 //
-//	last u64 | digest up to there u64 | bytes u64 | CRC u32 | the records as in a segment
+//	last u64 | digest up to last u64 | bytes u64 | CRC u32 | records, framed as in a segment
 
-// Offer says what Send sends.
+// Offer is the header written by Send.
 type Offer struct {
-	// Last is the last record; not above the one that was asked behind, when there is no more.
+	// Last is the last record. It is at most the requested position if there is nothing to send.
 	Last  uint64
 	Chain uint64 // digest of the journal up to Last
 	Bytes int64  // of the records
@@ -26,7 +25,7 @@ type Offer struct {
 
 const offerBytes = 28
 
-// Send writes the records behind after to w, up to the end of the segment that the next one is in.
+// Send writes an Offer and the records following after, up to the end of their segment.
 func (s *Store) Send(w io.Writer, after uint64) error {
 	all, done, err := s.reading()
 	if err != nil {
@@ -61,7 +60,7 @@ func (o *Offer) encode() []byte {
 	return le.AppendUint32(b, crc32c.Sum(b))
 }
 
-// ReadOffer reads the beginning of what Send has written.
+// ReadOffer reads the header written by Send.
 func ReadOffer(r io.Reader) (o Offer, err error) {
 	le := binary.LittleEndian
 	var b [offerBytes]byte
@@ -75,9 +74,8 @@ func ReadOffer(r io.Reader) (o Offer, err error) {
 	return o, nil
 }
 
-// Receive writes the next segment from the records that follow an offer, which begin behind
-// Durable. ways fills in all of an entry but its record. As of Write, after an error nothing
-// has changed.
+// Receive writes the next segment from an offer's records, which must start right after Durable.
+// The callback fills every Entry field except Record. On error the store is unchanged.
 func (s *Store) Receive(r io.Reader, o Offer, ways func(record []byte, e *Entry) error) error {
 	in := bufio.NewReaderSize(r, writeBytes)
 	var frame []byte

@@ -14,12 +14,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// Config of a Store. FS, Dir and Seq are required.
+// Config configures a Store. FS, Dir and Seq are required.
 type Config struct {
 	FS  vfs.FS
-	Dir string // made when it is not there
-	// Seq reads the sequence that a record says of itself, from any bytes; 0 when it
-	// says none. Called from any goroutine.
+	Dir string // created if missing
+	// Seq extracts a record's sequence, or returns 0. It must accept arbitrary bytes and concurrent
+	// calls.
 	Seq func(record []byte) uint64
 	// FilterBytes bounds the filters in memory; default DefaultFilterBytes.
 	FilterBytes int64
@@ -40,13 +40,13 @@ type Store struct {
 
 	files *files
 
-	// open is held for reading by whoever reads the files.
+	// open is read-locked during file reads.
 	open   sync.RWMutex
 	closed bool // guarded by open
 }
 
-// Open opens the directory. It fails when a segment is missing or damaged; what a
-// crash has left unfinished is removed.
+// Open opens a store and removes files left incomplete by a crash. It fails if a segment is missing
+// or damaged.
 func Open(cfg Config) (*Store, error) {
 	if cfg.FilterBytes == 0 {
 		cfg.FilterBytes = DefaultFilterBytes
@@ -115,7 +115,6 @@ func follows(all []*segment) error {
 	return nil
 }
 
-// add takes a new segment in.
 func (s *Store) add(g *segment) error {
 	all := append(slices.Clone(*s.segments.Load()), g)
 	err := follows(all)
@@ -128,8 +127,7 @@ func (s *Store) add(g *segment) error {
 	return nil
 }
 
-// publish brings the filters of the newest segments into memory and lets readers see
-// the segments.
+// publish loads the newest filters within the budget and makes the segments visible.
 func (s *Store) publish(all []*segment) error {
 	all = slices.Clone(all)
 	left := s.cfg.FilterBytes
@@ -138,7 +136,7 @@ func (s *Store) publish(all []*segment) error {
 		left -= g.filterBytes()
 		switch {
 		case left < 0 && g.filter != nil:
-			cold := *g // readers hold the other one
+			cold := *g // readers may hold the original
 			cold.filter = nil
 			all[i] = &cold
 		case left >= 0 && g.filter == nil:
@@ -155,10 +153,10 @@ func (s *Store) publish(all []*segment) error {
 	return nil
 }
 
-// Durable is the newest record that is here, durably, with all before it.
+// Durable returns the sequence up to which all records are durable.
 func (s *Store) Durable() uint64 { return s.durable.Load() }
 
-// End is Durable with the digest of the journal up to there.
+// End returns Durable and the journal digest up to it.
 func (s *Store) End() (seq, chain uint64) { return s.end() }
 
 func (s *Store) end() (seq, chain uint64) {
@@ -186,7 +184,7 @@ func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
 	return out, err
 }
 
-// ByID appends the record with a number of a group to dst.
+// ByID appends the record with the given group and number to dst.
 func (s *Store) ByID(dst []byte, group uint16, number uint32) ([]byte, error) {
 	all, done, err := s.reading()
 	if err != nil {
@@ -211,8 +209,8 @@ func (s *Store) groups() []uint32 {
 	return make([]uint32, Groups)
 }
 
-// Newest appends the newest record with a trace that match takes, among those from a
-// sequence on.
+// Newest appends the newest record with the trace that satisfies match. It skips segments that end
+// before from.
 func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte) bool) ([]byte, error) {
 	all, done, err := s.reading()
 	if err != nil {
@@ -234,7 +232,7 @@ func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte)
 	return dst, ErrNotFound
 }
 
-// Stats are sizes.
+// Stats describes the size of a Store.
 type Stats struct {
 	Segments int
 	Records  uint64
@@ -266,8 +264,8 @@ func (s *Store) reading() (all []*segment, done func(), err error) {
 	return *s.segments.Load(), s.open.RUnlock, nil
 }
 
-// Close closes the files, when the last read is over; later ones get ErrClosed. It may
-// be called more than once, and not beside Write.
+// Close waits for active reads and closes the files. Later reads return ErrClosed. It is idempotent
+// but must not run concurrently with Write.
 func (s *Store) Close() error {
 	s.open.Lock()
 	defer s.open.Unlock()

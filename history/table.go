@@ -11,11 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// A table leads from keys to the places of records. It is a sorted run of entries
-// {key u64, place u32} in pages of 4 KiB: 341 entries, then the page's CRC, which also
-// covers the page's number. Behind the pages lies the first key of every page, with a CRC
-// of its own. These keys are in memory, so that a look-up reads one page, or two when
-// equal keys reach over an edge.
+// A table maps keys to record offsets. Sorted {key u64, offset u32} entries fill 4 KiB pages: 341
+// entries and a CRC that also covers the page number. The first key of each page follows, with its
+// own CRC. These keys stay in memory, so a lookup reads one page, or two at a boundary.
 const (
 	pageBytes    = 4096
 	entryBytes   = 12
@@ -24,7 +22,7 @@ const (
 	pageChecksum = pageBytes - 4
 )
 
-// entry is one way to a record: place is the record's offset in the segment.
+// entry maps a key to a record offset.
 type entry struct {
 	key   uint64
 	place uint32
@@ -59,7 +57,6 @@ func pageSum(page []byte, number uint64) uint32 {
 	return crc32c.Sum(n[:], page[:pageChecksum])
 }
 
-// table is an open one.
 type table struct {
 	file      io.ReaderAt
 	at        uint64

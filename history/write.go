@@ -20,15 +20,13 @@ const (
 	// Communications of the ACM, 1970; k = m/n ln 2.
 	filterBitsPerTrace = 16
 	filterHashes       = 11
-	// writeBytes is gathered before it is written.
-	writeBytes = 256 << 10
-	// bytesPerSync is how much a sync at the end may have left to write. The log's own
-	// syncs would queue behind half a gigabyte, and the watchdog ends a process whose
-	// disk takes that long.
+	writeBytes         = 256 << 10
+	// bytesPerSync bounds unsynced data. One large sync would stall the log's syncs and could
+	// trigger the disk watchdog.
 	bytesPerSync = 1 << 20
 )
 
-// Entry is one record to keep, with the ways to it.
+// Entry is a record and its lookup keys.
 type Entry struct {
 	Record []byte // not empty, at most RecordBytesMax; the writer copies it
 	Stamp  int64
@@ -38,10 +36,9 @@ type Entry struct {
 	Chain  uint64            // digest of the journal up to this record
 }
 
-// Write writes the next segment: the records behind Durable, up to upTo or to where the
-// segment is full. next fills them in one by one. When Write returns nil, the records up
-// to Durable are durable (H1). After an error nothing has changed, and the caller may try
-// again. It writes nothing else meanwhile.
+// Write writes one segment of the records after Durable, until upTo or until it is full. next
+// supplies each record. On success they are durable (H1). On error the store is unchanged and the
+// caller may retry. Writes must not run concurrently.
 func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error {
 	first, chain := s.end()
 	if upTo < first+1 {
@@ -53,7 +50,7 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 	}
 	last, err := writeSegment(fsys, unfinished, first+1, min(upTo, first+SegmentRecordsMax), chain, s.groups(), next)
 	if err != nil {
-		// On a full disk what was begun would be in everybody's way.
+		// Free the space, in case the disk is full.
 		if gone := fsys.Remove(unfinished); !errors.Is(gone, fs.ErrNotExist) {
 			err = errors.Join(err, gone)
 		}
@@ -64,13 +61,13 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 		return fmt.Errorf("history: %w", err)
 	}
 	if err := s.take(name); err != nil {
-		// The next attempt may end elsewhere, and would be a second segment from here.
+		// A retry may end at another record and would overlap this segment.
 		return fmt.Errorf("history: %w", errors.Join(err, durable.Remove(fsys, s.cfg.Dir, name)))
 	}
 	return nil
 }
 
-// take brings in a segment that got its name.
+// take syncs the directory and publishes a renamed segment.
 func (s *Store) take(name string) error {
 	if err := durable.SyncDir(s.cfg.FS, s.cfg.Dir); err != nil {
 		return err
@@ -82,7 +79,6 @@ func (s *Store) take(name string) error {
 	return s.add(g)
 }
 
-// writer gathers a segment.
 type writer struct {
 	f       vfs.File
 	buf     []byte
@@ -144,8 +140,7 @@ func (w *writer) record(seq uint64, e *Entry) error {
 	return w.flush(false)
 }
 
-// flush writes what was gathered. The file may write into what it is given, and keeps
-// nothing.
+// flush writes the buffer. The file may modify it but does not retain it.
 func (w *writer) flush(all bool) error {
 	if len(w.buf) == 0 || !all && len(w.buf) < writeBytes {
 		return nil

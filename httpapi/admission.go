@@ -12,32 +12,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Two limits decide whether a request is served now (P10). concurrencyLimit counts requests,
-// and refuses one too many at once. memoryLimit is for large requests, which wait for
-// memory.
+// Admission control (P10): concurrencyLimit rejects excess requests immediately, and memoryLimit
+// queues large requests until memory is free.
 
-// concurrencyLimit is how many requests may be served at once. While the processors keep up
-// it is Limits.Requests. When they do not, every request waits for a processor at each of
-// its steps, and each further request delays all others. So the limit falls while goroutines
-// wait long to run, and rises again when they do not. A request beyond it is refused at
-// once, and the others are answered soon.
+// concurrencyLimit is an adaptive limit on in-flight requests, at most Limits.Requests. When the
+// CPUs are saturated each extra request delays all others, so the limit falls while scheduler
+// latency is high and recovers afterwards.
 //
-// It follows the wait for a processor and not the time that requests take: a slow disk is no
-// reason to refuse, since one sync serves many requests.
+// It ignores request latency: a slow disk is no reason to shed load, since one fsync serves many
+// requests.
 type concurrencyLimit struct {
 	began  time.Time
 	most   int64
 	now    atomic.Int64
-	looked atomic.Int64 // when the wait was measured last, in nanoseconds since began
+	looked atomic.Int64 // nanoseconds since creation
 
 	mu     sync.Mutex
-	waits  [1]runtimemetrics.Sample // guarded by mu, like those below
+	waits  [1]runtimemetrics.Sample // mu guards this and the fields below
 	last   []uint64
 	delta  []uint64
-	waited time.Duration // what one in ten goroutines waited lately, or more
+	waited time.Duration // smoothed p90 scheduler latency
 }
 
-// schedulerWaits is how long goroutines were ready before they ran.
 const schedulerWaits = "/sched/latencies:seconds"
 
 func newConcurrencyLimit(most int64) *concurrencyLimit {
@@ -47,7 +43,7 @@ func newConcurrencyLimit(most int64) *concurrencyLimit {
 	return l
 }
 
-// allows reports whether a request may be served; serving counts it too.
+// allows reports whether to admit a request. serving includes that request.
 func (l *concurrencyLimit) allows(serving int64, now time.Time) bool {
 	at, last := int64(now.Sub(l.began)), l.looked.Load()
 	if at-last >= int64(schedulerWaitEvery) && l.looked.CompareAndSwap(last, at) {
@@ -56,13 +52,13 @@ func (l *concurrencyLimit) allows(serving int64, now time.Time) bool {
 	return serving <= l.now.Load()
 }
 
-// adjust sets the limit by what goroutines have waited since it was called last.
+// adjust updates the limit from the scheduler latency since the last call.
 func (l *concurrencyLimit) adjust() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	runtimemetrics.Read(l.waits[:])
 	if l.waits[0].Value.Kind() != runtimemetrics.KindFloat64Histogram {
-		return // a later version of Go does not report it; the limit stays at Limits.Requests
+		return // metric unsupported; the limit stays at Limits.Requests
 	}
 	h := l.waits[0].Value.Float64Histogram()
 	l.delta = append(l.delta[:0], h.Counts...)
@@ -74,7 +70,7 @@ func (l *concurrencyLimit) adjust() {
 	l.now.Store(nextLimit(l.now.Load(), l.most, l.waited))
 }
 
-// nextLimit returns the limit that follows now when one in ten goroutines waited so long.
+// nextLimit returns the new limit for a given p90 scheduler latency.
 func nextLimit(now, most int64, waited time.Duration) int64 {
 	if waited > schedulerWaitMax {
 		now -= now / 8
@@ -84,8 +80,7 @@ func nextLimit(now, most int64, waited time.Duration) int64 {
 	return max(min(concurrencyMin, most), min(now, most))
 }
 
-// slowestTenth returns how long the slowest tenth waited at least. Bucket i of counts
-// reaches from buckets[i] to buckets[i+1].
+// slowestTenth returns a lower bound on the p90. counts[i] covers buckets[i] to buckets[i+1].
 func slowestTenth(counts []uint64, buckets []float64) time.Duration {
 	total, above := uint64(0), uint64(0)
 	for _, n := range counts {
@@ -99,37 +94,32 @@ func slowestTenth(counts []uint64, buckets []float64) time.Duration {
 	return 0
 }
 
-// memoryLimit bounds how much memory large requests take together, by what they need while
-// they are served and not by their length. A request that does not fit waits in a queue. One
-// that is larger than the whole limit is served alone. So large requests are served one
-// after the other, where all at once would run out of memory or of time. Projects take turns. A request that
-// would wait too long, at the rate at which memory was released lately, is refused as soon
-// as that is known.
+// memoryLimit caps the total working memory of large requests. Those that do not fit queue,
+// round-robin by project; one larger than the limit runs alone. A waiter is rejected as soon as the
+// recent release rate predicts that it will time out.
 type memoryLimit struct {
 	most    int64
 	waitMax time.Duration
 
 	mu       sync.Mutex
-	used     int64            // guarded by mu, like those below
-	queue    []*memoryWaiter  // the first is the next
-	turn     int64            // of the request that left the queue last
-	turns    map[uint32]int64 // the last turn of each project in the queue
-	measured time.Time        // when memory was released last, or first used
-	released float64          // bytes released lately
-	in       time.Duration    // in how much time
-	serving  int64            // bytes that were in use at that time; those requests may be nearly done
+	used     int64 // mu guards this and the fields below
+	queue    []*memoryWaiter
+	turn     int64            // round of the last dequeued request
+	turns    map[uint32]int64 // last queued round per project
+	measured time.Time        // time of the last release, or of first use
+	released float64          // bytes released recently
+	in       time.Duration    // period that released covers
+	serving  int64            // bytes in use at measured; those requests may be nearly done
 }
 
-// memoryWaiter is a request in the queue.
 type memoryWaiter struct {
 	bytes  int64
 	turn   int64
 	until  time.Time
-	served chan bool // one place: true when it has its memory, false when it would wait too long
+	served chan bool // capacity 1; true if granted, false if rejected
 }
 
-// acquire returns true when n bytes may be used. It returns false when they will not be free
-// in time, or when stop ends first.
+// acquire reserves n bytes. It returns false if they will not be free in time or stop is canceled.
 func (l *memoryLimit) acquire(stop context.Context, project uint32, n int64) bool {
 	l.mu.Lock()
 	now := time.Now()
@@ -157,15 +147,15 @@ func (l *memoryLimit) acquire(stop context.Context, project uint32, n int64) boo
 	defer l.mu.Unlock()
 	i := slices.Index(l.queue, w)
 	if i < 0 {
-		return <-w.served // it was decided at the same time
+		return <-w.served // decided concurrently
 	}
 	l.queue = slices.Delete(l.queue, i, i+1)
 	l.serveNextLocked() // a smaller one behind it may fit
 	return false
 }
 
-// enqueueLocked puts a request behind those of its project, and lets the projects take turns: many
-// requests of one do not hold up another for longer than one of them.
+// enqueueLocked queues w round-robin by project, so one project's backlog delays another by at most
+// one request.
 func (l *memoryLimit) enqueueLocked(project uint32, w *memoryWaiter) {
 	if len(l.queue) == 0 {
 		l.turn, l.turns = 0, map[uint32]int64{}
@@ -205,14 +195,14 @@ func (l *memoryLimit) serveNextLocked() {
 	}
 }
 
-// refuseLateLocked refuses those in the queue who would wait too long.
+// refuseLateLocked rejects waiters that are predicted to time out.
 func (l *memoryLimit) refuseLateLocked(now time.Time) {
 	if l.released == 0 {
 		return // the rate is not known yet
 	}
 	ahead, rate := l.used, (l.released+float64(l.serving))/max(l.in.Seconds(), 1e-9)
 	l.queue = slices.DeleteFunc(l.queue, func(w *memoryWaiter) bool {
-		missing := max(ahead+w.bytes-l.most, 0)                     // to be released before it is served
+		missing := max(ahead+w.bytes-l.most, 0)                     // bytes that must be released first
 		if float64(missing)/rate > 1.5*w.until.Sub(now).Seconds() { // the rate is an estimate
 			w.served <- false
 			return true
@@ -222,13 +212,14 @@ func (l *memoryLimit) refuseLateLocked(now time.Time) {
 	})
 }
 
-// acquireMemory waits until the request may use so many bytes, or refuses it before anything
-// is done. Small requests do not wait: concurrencyLimit bounds them.
+// acquireMemory waits for memory, or rejects the request before any work is done. Small requests
+// are limited by concurrencyLimit instead.
 func (x *exchange) acquireMemory(bytes int64) error {
 	if bytes <= smallRequestBytes || x.fast != nil {
 		return nil
 	}
-	if !x.server.memory.acquire(x.server.streaming, x.call.Caller.Project, bytes) { // streaming ends as a shutdown begins
+	// streaming is canceled when shutdown begins
+	if !x.server.memory.acquire(x.server.streaming, x.call.Caller.Project, bytes) {
 		if x.server.streaming.Err() != nil {
 			return refuse(wire.KeyDraining, "")
 		}
@@ -239,8 +230,8 @@ func (x *exchange) acquireMemory(bytes int64) error {
 	return nil
 }
 
-// acquireOrderMemory is acquireMemory for a request about one order. Its answer repeats the
-// order for each code, as it was after that code.
+// acquireOrderMemory reserves memory for a single-order request, whose response repeats the order
+// for each code.
 func (x *exchange) acquireOrderMemory(req *wire.RedeemRequest) error {
 	return x.acquireMemory(int64(len(x.body)) * int64(orderDecoded/4+2*orderAnswered*(len(req.Redeemables)+1)))
 }

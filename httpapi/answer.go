@@ -15,18 +15,17 @@ const (
 	contentSSE  = "text/event-stream; charset=utf-8"
 )
 
-// appender is an answer with an encoder of its own.
 type appender interface {
 	AppendJSON(dst []byte) []byte
 }
 
-// minimalAppender is an answer that knows Prefer: return=minimal.
+// minimalAppender is a response that supports Prefer: return=minimal.
 type minimalAppender interface {
 	appender
 	AppendMinimal(dst []byte) []byte
 }
 
-// answer answers with what a method of the engine returned.
+// answer writes the result of an engine call.
 func (x *exchange) answer(out any, err error) error {
 	if err != nil {
 		return err
@@ -35,7 +34,7 @@ func (x *exchange) answer(out any, err error) error {
 	switch out := out.(type) {
 	case appender:
 		return x.write(out)
-	case *wire.Accepted: // a job does the work
+	case *wire.Accepted:
 		x.http.SetStatusCode(fasthttp.StatusAccepted)
 	case *wire.Export:
 		x.locate(out)
@@ -43,8 +42,8 @@ func (x *exchange) answer(out any, err error) error {
 	return x.json(out)
 }
 
-// tellReplayed says in a header, too, that nothing was done now: who pays an order in two parts without keys
-// would take the second answer for another success.
+// tellReplayed flags a replay in a header. A client paying an order in two parts without
+// idempotency keys could otherwise mistake it for a second success.
 func (x *exchange) tellReplayed(out any) {
 	if isReplayed(out) {
 		x.http.Response.Header.Set("Idempotent-Replayed", "true")
@@ -73,7 +72,7 @@ func isReplayed(out any) bool {
 	return false
 }
 
-// done answers 204, if a method of the engine did what was asked.
+// done responds with 204 if err is nil.
 func (x *exchange) done(err error) error {
 	if err != nil {
 		return err
@@ -81,14 +80,14 @@ func (x *exchange) done(err error) error {
 	return x.noContent()
 }
 
-// write answers 200 into the response's own buffer, without a copy.
+// write encodes a directly into the response buffer.
 func (x *exchange) write(a appender) error {
 	x.http.Response.Header.SetContentType(contentJSON)
 	x.http.Response.SwapBody(a.AppendJSON(x.http.Response.SwapBody(nil)[:0]))
 	return nil
 }
 
-// writePreferred is write for the answers that have a minimal form.
+// writePreferred is like write but honors Prefer: return=minimal.
 func (x *exchange) writePreferred(a minimalAppender) error {
 	if !x.minimal {
 		return x.write(a)
@@ -100,8 +99,7 @@ func (x *exchange) writePreferred(a minimalAppender) error {
 	return nil
 }
 
-// json answers 200 with a type that has no encoder of its own. HTML is not escaped, so codes
-// and names come back as they were sent.
+// json writes v without HTML escaping, so codes and names round-trip unchanged.
 func (x *exchange) json(v any) error {
 	body, err := encodeJSON(v)
 	if err != nil {
@@ -112,7 +110,6 @@ func (x *exchange) json(v any) error {
 	return nil
 }
 
-// noContent answers 204.
 func (x *exchange) noContent() error {
 	x.http.SetStatusCode(fasthttp.StatusNoContent)
 	return nil
@@ -120,7 +117,7 @@ func (x *exchange) noContent() error {
 
 func encodeJSON(v any) ([]byte, error) {
 	if m, ok := v.(json.Marshaler); ok {
-		return m.MarshalJSON() // a list: the encoder would parse all of it again
+		return m.MarshalJSON() // the encoder would reparse the whole list
 	}
 	var out bytes.Buffer
 	enc := json.NewEncoder(&out)

@@ -1,7 +1,7 @@
 package httpapi
 
-// getAsset is GET /assets/{assetId}: the picture of a code. It is opened by browsers and mail
-// programs, which have no key, so the id is signed.
+// getAsset handles GET /assets/{assetId}, a code's image. Browsers and email clients have no API
+// key, so the ID is signed.
 func getAsset(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {

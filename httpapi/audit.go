@@ -15,7 +15,7 @@ type auditor interface {
 	Audit(ctx context.Context, c engine.Call, q engine.AuditQuery) (*wire.List[wire.AuditEntry], error)
 }
 
-// listAudit is GET /staff/v1/audit.
+// listAudit handles GET /staff/v1/audit.
 func listAudit(x *exchange) error {
 	q := x.query()
 	wanted := engine.AuditQuery{By: q.text("by"), Event: q.text("event"), Resource: q.text("resource"),
@@ -25,8 +25,8 @@ func listAudit(x *exchange) error {
 	return found(x, q, wanted, x.server.engine.Audit)
 }
 
-// audit is GET /audit?after=NUMBER of the ops address: a part of the audit log as it is chained, an
-// entry a line.
+// audit handles GET /audit?after=NUMBER on the ops port, returning hash-chained entries as JSON
+// lines.
 func (o *Ops) audit(ctx *fasthttp.RequestCtx) {
 	after, err := ctx.QueryArgs().GetUint("after")
 	if err != nil && len(ctx.QueryArgs().Peek("after")) > 0 {
@@ -41,6 +41,6 @@ func (o *Ops) audit(ctx *fasthttp.RequestCtx) {
 	}
 	ctx.SetContentType("application/x-ndjson")
 	for _, line := range lines {
-		_, _ = ctx.Write(append(bytes.Clone(line), '\n')) // into memory
+		_, _ = ctx.Write(append(bytes.Clone(line), '\n')) // in-memory write
 	}
 }

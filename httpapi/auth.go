@@ -13,21 +13,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// challenge is the WWW-Authenticate of every 401 (RFC 9110 demands one).
+// challenge is the WWW-Authenticate value that RFC 9110 requires on a 401.
 const challenge = `Bearer realm="scrip"`
 
-// access is what a route asks of a key.
+// access is the authorization level a route requires.
 type access uint8
 
 const (
-	accessPublic   access = iota + 1 // anybody
+	accessPublic   access = iota + 1 // unauthenticated
 	accessToken                      // a token request: the handler checks its credentials
 	accessRead                       // every role
 	accessChange                     // USER, ADMIN, CHECKOUT or SHOP
 	accessAdmin                      // ADMIN
-	accessClient                     // a public key, and nobody else
-	accessStaff                      // somebody who has signed in, and no key
-	accessCustomer                   // a customer on her own page, and nobody else
+	accessClient                     // public keys only
+	accessStaff                      // signed-in users only
+	accessCustomer                   // customer portal sessions only
 )
 
 // allows reports whether a role is sufficient. An unknown role may do nothing.
@@ -43,8 +43,8 @@ func (a access) allows(role string) bool {
 	return a <= accessToken
 }
 
-// authenticate checks the credentials and the role. A missing header, an unknown id and a wrong
-// token get the same answer, so the answer does not help to guess a key.
+// authenticate checks credentials and role. A missing header, unknown ID and wrong token get the
+// same response, to prevent key enumeration.
 func (x *exchange) authenticate() error {
 	if x.route.access <= accessToken {
 		return nil
@@ -56,7 +56,7 @@ func (x *exchange) authenticate() error {
 		return x.authenticateCustomer()
 	}
 	if x.route.linked && x.http.QueryArgs().Has("token") {
-		id, _ := x.idParam() // "" is nobody's
+		id, _ := x.idParam() // "" matches no export
 		if caller, ok := x.server.engine.ExportLink(id, string(x.http.QueryArgs().Peek("token"))); ok {
 			x.call.Caller = caller
 			return nil
@@ -93,27 +93,26 @@ func (x *exchange) authenticate() error {
 	return nil
 }
 
-// beforeContinue answers a client that asks before it sends its body (Expect: 100-continue). Who
-// has no key learns it now, and need not send an import first. fasthttp writes the answer that
-// the handler made; TestExpectContinue notices when it no longer does.
+// beforeContinue handles Expect: 100-continue, rejecting unauthenticated clients before they
+// upload. It relies on fasthttp sending the handler's response, which TestExpectContinue checks.
 func (s *Server) beforeContinue(handler fasthttp.RequestHandler) func(*fasthttp.RequestCtx) int {
 	return func(ctx *fasthttp.RequestCtx) int {
 		path := withoutSlashes(ctx.Request.URI().PathOriginal())
 		if !bytes.HasPrefix(path, []byte("/v1/")) || bytes.Equal(path, []byte(tokenPath)) {
-			return fasthttp.StatusContinue // whoever asks may have no key
+			return fasthttp.StatusContinue // no API key required
 		}
 		if s.leaving.Load() != leavingDrains {
 			if _, ok := s.caller(&ctx.Request.Header); ok {
 				return fasthttp.StatusContinue
 			}
 		}
-		handler(ctx) // which refuses before it reads the body
+		handler(ctx) // rejects before reading the body
 		return ctx.Response.StatusCode()
 	}
 }
 
-// unknown is the answer to credentials that open nothing. Nobody is told that they are wrong by a node
-// that cannot know it: the client would not ask another one.
+// unknown returns the error for unrecognized credentials. A node that cannot be sure they are
+// invalid avoids 401, which would stop the client from trying another node.
 func (s *Server) unknown(appID []byte) error {
 	if err := s.engine.MayDeny(); err != nil {
 		return err
@@ -122,11 +121,10 @@ func (s *Server) unknown(appID []byte) error {
 	return refuse(wire.KeyUnauthorized, "Send a valid API key in X-App-Id and X-App-Token, or a token in Authorization: Bearer. Public keys use X-Client-Application-Id and X-Client-Token")
 }
 
-// tokenPath is where a client gets a bearer token.
 const tokenPath = "/v1/oauth/token"
 
-// caller checks the server key, or the bearer token if there is no key. The bytes belong to
-// the connection; the engine does not keep them.
+// caller authenticates by API key, else bearer token, else session. The engine does not retain the
+// header bytes.
 func (s *Server) caller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	appID, token := h.Peek("X-App-Id"), h.Peek("X-App-Token")
 	if len(appID) > 0 || len(token) > 0 {
@@ -146,7 +144,7 @@ func (s *Server) caller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	return s.engine.AuthenticateBearer(credentials)
 }
 
-// manager is caller for /management/v1, which has keys of its own, and takes the others too.
+// manager is like Server.caller but also accepts management keys.
 func (s *Server) manager(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	id, token := h.Peek("X-Management-Id"), h.Peek("X-Management-Token")
 	if len(id) == 0 && len(token) == 0 {
@@ -162,8 +160,8 @@ func plausible(credential []byte) bool {
 	return len(credential) > 0 && len(credential) <= credentialBytesMax
 }
 
-// oauthToken is POST /v1/oauth/token: client_credentials (RFC 6749, 4.4), with
-// the key pair in the headers of all other requests, by Basic or in the form.
+// oauthToken handles POST /v1/oauth/token: client_credentials (RFC 6749, 4.4), with the key in the
+// usual headers, Basic auth or the form.
 func oauthToken(x *exchange) error {
 	form, err := url.ParseQuery(string(x.body))
 	if err != nil {
@@ -186,7 +184,7 @@ func oauthToken(x *exchange) error {
 	return x.json(&granted)
 }
 
-// introspectToken is POST /v1/oauth/introspect.
+// introspectToken handles POST /v1/oauth/introspect.
 func introspectToken(x *exchange) error {
 	token, err := x.tokenNamed()
 	if err != nil {
@@ -195,7 +193,7 @@ func introspectToken(x *exchange) error {
 	return x.answer(x.server.engine.IntrospectToken(x.ctx, x.call, token))
 }
 
-// revokeToken is POST /v1/oauth/token/revoke.
+// revokeToken handles POST /v1/oauth/token/revoke.
 func revokeToken(x *exchange) error {
 	token, err := x.tokenNamed()
 	if err == nil {
@@ -207,7 +205,7 @@ func revokeToken(x *exchange) error {
 	return err
 }
 
-// tokenNamed reads the token that a form is about: access_token, as Voucherify has it, or token (RFC 7662, RFC 7009).
+// tokenNamed reads the form field access_token (Voucherify) or token (RFC 7662, RFC 7009).
 func (x *exchange) tokenNamed() (string, error) {
 	form, err := url.ParseQuery(string(x.body))
 	if err != nil {
@@ -243,7 +241,7 @@ func (x *exchange) clientPair(form url.Values) (appID, token []byte) {
 	return []byte(id), []byte(secret)
 }
 
-// oauthError returns the error of a token request in the form that OAuth clients read.
+// oauthError encodes e as an OAuth error response.
 func oauthError(e *wire.Error) ([]byte, error) {
 	reason := "invalid_request"
 	switch {

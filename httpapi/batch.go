@@ -8,12 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// redeemBatch is POST /v1/redemptions/batch. Each item succeeds or fails alone. An error here
-// concerns the batch as a whole, before any item was tried.
+// redeemBatch handles POST /v1/redemptions/batch. Items succeed or fail independently; an error
+// applies to the whole batch, before any item was tried.
 //
-// A batch is redeemed in parts, since 8 MiB of orders need a gigabyte when all of them are
-// decoded, proposed and answered at once. In parts they need memory for the body, one part
-// and the answer, which the batch acquires before it begins.
+// Processing 8 MiB of orders at once would take a gigabyte, so batches run in parts. Memory for the
+// body, one part and the response is reserved up front.
 func redeemBatch(x *exchange) error {
 	pool := &x.server.pools.batch
 	pair := fromPool[batchPair](pool)
@@ -32,7 +31,7 @@ func redeemBatch(x *exchange) error {
 	return err
 }
 
-// batchMemory is how much memory a batch needs, by the length of its body.
+// batchMemory estimates a batch's memory from its body length.
 func batchMemory(body int, minimal bool) int64 {
 	n := int64(body) + int64(min(body, batchPartBytes))*orderDecoded
 	if minimal {
@@ -41,8 +40,8 @@ func batchMemory(body int, minimal bool) int64 {
 	return n + int64(body)*orderAnswered
 }
 
-// redeemParts redeems one part after the other. Each part has the timeout of a request, so a
-// batch that was accepted is done whole, however many parts it has.
+// redeemParts redeems parts sequentially. Each gets a fresh timeout, so an accepted batch of any
+// size completes.
 func (x *exchange) redeemParts(pair *batchPair) error {
 	if !pair.req.Next(batchPartBytes) {
 		return refuse(wire.KeyInternalError, "") // Begin has found an item
@@ -59,8 +58,7 @@ func (x *exchange) redeemParts(pair *batchPair) error {
 	} else {
 		answer = pair.out.AppendJSON(nil)
 	}
-	// The other parts need about as much for each byte of their requests. Growing step by step
-	// would hold the answer twice.
+	// Extrapolate the size from the first part. Incremental growth would hold the response twice.
 	left := pair.req.Left()
 	answer = slices.Grow(answer, len(answer)*left/max(len(x.body)-left, 1)*9/8)
 	for pair.req.Next(batchPartBytes) {
@@ -86,7 +84,7 @@ func (x *exchange) redeemPart(pair *batchPair) error {
 	return err
 }
 
-// showKeys is showKey for items, each of which has its own.
+// showKeys echoes each item's idempotency key.
 func (p *batchPair) showKeys() {
 	for i := range min(len(p.out.Results), len(p.req.Redemptions)) {
 		if r := p.out.Results[i].Redemption; r != nil {
@@ -95,8 +93,7 @@ func (p *batchPair) showKeys() {
 	}
 }
 
-// refuseAll answers each item of a part with the error that refused the whole part. The
-// parts before it are done.
+// refuseAll fails every item of the current part with err. Earlier parts remain committed.
 func (p *batchPair) refuseAll(err error) {
 	e, _ := toWireError(err)
 	p.out.Results = p.out.Results[:0]
@@ -105,8 +102,7 @@ func (p *batchPair) refuseAll(err error) {
 	}
 }
 
-// writeLarge answers 200. The body is most of the memory of the request, so the memory is
-// released when the client has received it.
+// writeLarge streams body and holds the memory reservation until it has been sent.
 func (x *exchange) writeLarge(body []byte) error {
 	h := &x.http.Response.Header
 	h.SetContentType(contentJSON)
@@ -119,7 +115,7 @@ func (x *exchange) writeLarge(body []byte) error {
 	return nil
 }
 
-// largeBody is closed by fasthttp when it was written, or cannot be.
+// largeBody releases its reservation when fasthttp closes it, whether or not the write succeeded.
 type largeBody struct {
 	*bytes.Reader
 	limit *memoryLimit

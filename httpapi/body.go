@@ -10,13 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// bodyKind is what a route takes.
 type bodyKind uint8
 
 const (
-	bodyNone        bodyKind = iota // whatever is sent is left unread
+	bodyNone        bodyKind = iota // any body is left unread
 	bodyJSON                        // empty means {}
-	bodyForm                        // of a token request
+	bodyForm                        // OAuth form
 	bodyUploadCSV                   // a file, raw or in a form; read by the handler
 	bodyUploadArray                 // a JSON array; read by the handler
 )
@@ -36,7 +35,7 @@ var contentTypes = [...][]string{
 // byteOrderMark is written by some editors and Windows programs in front of UTF-8.
 const byteOrderMark = "\uFEFF"
 
-// takeBody checks the content type, and reads the body unless the handler does.
+// takeBody checks the content type and reads the body, except for uploads.
 func (x *exchange) takeBody() error {
 	kind := x.route.body
 	if kind == bodyNone {
@@ -67,8 +66,8 @@ func (x *exchange) takeBody() error {
 	return nil
 }
 
-// contentType returns which of the route's types the body has. Compressed bodies are refused: a
-// small one could grow beyond every bound.
+// contentType returns the route's matching content type. Compression is rejected to rule out
+// decompression bombs.
 func (x *exchange) contentType() (string, error) {
 	h := &x.http.Request.Header
 	if encoding := h.ContentEncoding(); len(encoding) > 0 && !bytes.EqualFold(encoding, []byte("identity")) {
@@ -113,7 +112,7 @@ func (x *exchange) readBody(length, limit int) ([]byte, error) {
 		x.bodyDone = true // the rest will not arrive
 		x.http.SetConnectionClose()
 		if x.server.drains() {
-			return nil, refuse(wire.KeyDraining, "") // the server itself has ended the reading
+			return nil, refuse(wire.KeyDraining, "") // the server interrupted the read
 		}
 		return nil, bodyError(err)
 	}
@@ -124,7 +123,7 @@ func (x *exchange) readBody(length, limit int) ([]byte, error) {
 	return body, nil
 }
 
-// fill reads length bytes, or chunks up to one byte more than length.
+// fill reads length bytes, or up to length+1 if chunked.
 func fill(in io.Reader, length int, chunked bool) ([]byte, error) {
 	if chunked {
 		return io.ReadAll(io.LimitReader(in, int64(length)+1))
@@ -134,7 +133,7 @@ func fill(in io.Reader, length int, chunked bool) ([]byte, error) {
 	return body, err
 }
 
-// reserve counts a larger body against the bound on all of them.
+// reserve counts a large body against Limits.BodyBytesInFlight.
 func (x *exchange) reserve(n int) error {
 	if n <= smallBodyBytes {
 		return nil
@@ -150,7 +149,6 @@ func tooLarge(limit int) *wire.Error {
 	return refuse(wire.KeyPayloadTooLarge, fmt.Sprintf("The limit is %d bytes", limit))
 }
 
-// emptyBody reports that a request has announced no body.
 func emptyBody(h *fasthttp.RequestHeader) bool {
 	n := h.ContentLength()
 	return n == 0 || n == lengthNotSent

@@ -28,7 +28,7 @@ func branchRoutes() []route {
 		{method: get, path: "/v1/branches", name: "branches.list", access: accessRead, area: staff.Project, body: bodyNone, handle: listBranches},
 		{method: get, path: "/v1/branches/{branchId}", name: "branches.get", access: accessRead, area: staff.Project, body: bodyNone, handle: getBranch},
 		{method: put, path: "/v1/branches/{branchId}", name: "branches.update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: putBranch},
-		// A till names keys and members of the team.
+		// A register references API keys and team members.
 		{method: post, path: "/v1/tills", name: "tills.put", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: putTill},
 		{method: get, path: "/v1/tills", name: "tills.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listTills},
 		{method: get, path: "/v1/tills/{tillId}", name: "tills.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getTill},
@@ -49,16 +49,16 @@ func getTill(x *exchange) error      { return readOne(x, x.server.engine.Till) }
 func listTills(x *exchange) error    { return listAll(x, x.server.engine.Tills) }
 func getTillDay(x *exchange) error   { return x.answer(x.server.engine.TillDay(x.ctx, x.call)) }
 
-// listBranchBudgets is GET /v1/campaigns/{campaignId}/branches.
+// listBranchBudgets handles GET /v1/campaigns/{campaignId}/branches.
 func listBranchBudgets(x *exchange) error { return readOne(x, x.server.engine.BranchBudgets) }
 
-// getDaySums is GET /v1/day-sums.
+// getDaySums handles GET /v1/day-sums.
 func getDaySums(x *exchange) error {
 	q := x.query()
 	return found(x, q, q.text("date"), x.server.engine.DaySums)
 }
 
-// exportDaySums is GET /v1/day-sums.csv: the same answer as a file.
+// exportDaySums handles GET /v1/day-sums.csv.
 func exportDaySums(x *exchange) error {
 	sheet, err := x.forSpreadsheet()
 	if err != nil {

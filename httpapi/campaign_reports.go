@@ -6,14 +6,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// campaignReport is GET /v1/campaigns/{campaignId}/report.
+// campaignReport handles GET /v1/campaigns/{campaignId}/report.
 func campaignReport(x *exchange) error {
 	q := x.query()
 	days := engine.ReportQuery{From: q.text("from"), To: q.text("to")}
 	return foundWithin(x, q, days, x.server.engine.CampaignReport)
 }
 
-// campaignOverview is GET /v1/overview/campaigns.
+// campaignOverview handles GET /v1/overview/campaigns.
 func campaignOverview(x *exchange) error {
 	q := x.query()
 	find := engine.OverviewQuery{
@@ -26,12 +26,12 @@ func campaignOverview(x *exchange) error {
 	return found(x, q, find, x.server.engine.CampaignOverview)
 }
 
-// weekOverview is GET /v1/overview/week.
+// weekOverview handles GET /v1/overview/week.
 func weekOverview(x *exchange) error {
 	return x.answer(x.server.engine.WeekOverview(x.ctx, x.call))
 }
 
-// preflight is POST /v1/campaigns/{campaignId}/preflight.
+// preflight handles POST /v1/campaigns/{campaignId}/preflight.
 func preflight(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {

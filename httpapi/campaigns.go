@@ -8,19 +8,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// createCampaign is POST /v1/campaigns.
+// createCampaign handles POST /v1/campaigns.
 func createCampaign(x *exchange) error { return answered(x, x.server.engine.CreateCampaign) }
 
-// getCampaign is GET /v1/campaigns/{campaignId}.
+// getCampaign handles GET /v1/campaigns/{campaignId}.
 func getCampaign(x *exchange) error { return readOne(x, x.server.engine.Campaign) }
 
-// updateCampaign is PUT /v1/campaigns/{campaignId}.
+// updateCampaign handles PUT /v1/campaigns/{campaignId}.
 func updateCampaign(x *exchange) error { return putOne(x, x.server.engine.UpdateCampaign) }
 
-// deleteCampaign is DELETE /v1/campaigns/{campaignId}: a job that also deletes its codes.
+// deleteCampaign handles DELETE /v1/campaigns/{campaignId} with a job that also deletes the codes.
 func deleteCampaign(x *exchange) error { return readOne(x, x.server.engine.DeleteCampaign) }
 
-// listCampaigns is GET /v1/campaigns.
+// listCampaigns handles GET /v1/campaigns.
 func listCampaigns(x *exchange) error {
 	q := x.query()
 	q.unsupported("access_settings_assigned_to_areas_and_stores", "ids")
@@ -31,11 +31,11 @@ func listCampaigns(x *exchange) error {
 	return found(x, q, find, x.server.engine.Campaigns)
 }
 
-// enableCampaign is POST /v1/campaigns/{campaignId}/enable.
+// enableCampaign handles POST /v1/campaigns/{campaignId}/enable.
 func enableCampaign(x *exchange) error { return switchCampaign(x, true) }
 
-// disableCampaign is POST /v1/campaigns/{campaignId}/disable. After its answer no redemption
-// through the campaign succeeds (P7).
+// disableCampaign handles POST /v1/campaigns/{campaignId}/disable. No redemption of the campaign
+// succeeds after the response (P7).
 func disableCampaign(x *exchange) error { return switchCampaign(x, false) }
 
 func switchCampaign(x *exchange, on bool) error {
@@ -46,7 +46,7 @@ func switchCampaign(x *exchange, on bool) error {
 	return x.answer(x.server.engine.SetCampaignEnabled(x.ctx, x.call, id, on))
 }
 
-// campaignSummary is GET /v1/campaigns/{campaignId}/summary.
+// campaignSummary handles GET /v1/campaigns/{campaignId}/summary.
 func campaignSummary(x *exchange) error {
 	q := x.query()
 	whose := q.oneOf("defaults", wire.DefaultsScrip, wire.DefaultsVoucherify)
@@ -66,11 +66,11 @@ func campaignSummary(x *exchange) error {
 	return readOne(x, x.server.engine.CampaignSummary)
 }
 
-// campaignLive is GET /v1/campaigns/{campaignId}/live.
+// campaignLive handles GET /v1/campaigns/{campaignId}/live.
 func campaignLive(x *exchange) error { return readOne(x, x.server.engine.CampaignLive) }
 
-// addVouchers is POST /v1/campaigns/{campaignId}/vouchers: one voucher at once, or a job if
-// vouchers_count is above one.
+// addVouchers handles POST /v1/campaigns/{campaignId}/vouchers. It starts a job if vouchers_count
+// exceeds one.
 func addVouchers(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -94,7 +94,7 @@ func addVouchers(x *exchange) error {
 	return x.answer(x.server.engine.Generate(x.ctx, x.call, id, count, req))
 }
 
-// addVoucherWithCode is POST /v1/campaigns/{campaignId}/vouchers/{code}.
+// addVoucherWithCode handles POST /v1/campaigns/{campaignId}/vouchers/{code}.
 func addVoucherWithCode(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {

@@ -7,18 +7,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Products, segments and the other objects that offers speak of.
-
 func putProduct(x *exchange) error    { return putOne(x, x.server.engine.PutProduct) }
 func getProduct(x *exchange) error    { return readOne(x, x.server.engine.Product) }
 func deleteProduct(x *exchange) error { return deleteOne(x, x.server.engine.DeleteProduct) }
 func listProducts(x *exchange) error  { return listAll(x, x.server.engine.Products) }
 func listSKUs(x *exchange) error      { return listWithin(x, x.server.engine.SKUs) }
 
-// getSKU is GET /v1/skus/{skuId}.
+// getSKU handles GET /v1/skus/{skuId}.
 func getSKU(x *exchange) error { return readOne(x, x.server.engine.SKU) }
 
-// putSKU is POST /v1/products/{productId}/skus, and PUT of one of them.
+// putSKU creates or updates a SKU under /v1/products/{productId}/skus.
 func putSKU(x *exchange) error    { return putWithin(x, "skuId", x.server.engine.PutSKU) }
 func deleteSKU(x *exchange) error { return deleteWithin(x, "skuId", x.server.engine.DeleteSKU) }
 
@@ -44,11 +42,10 @@ func getCategory(x *exchange) error    { return readOne(x, x.server.engine.Categ
 func deleteCategory(x *exchange) error { return deleteOne(x, x.server.engine.DeleteCategory) }
 func listCategories(x *exchange) error { return listAll(x, x.server.engine.Categories) }
 
-// listMetadataSchemas is GET /v1/metadata-schemas. Shops ask for them on the way from the cart
-// to the redemption.
+// listMetadataSchemas handles GET /v1/metadata-schemas, which shops call during checkout.
 func listMetadataSchemas(x *exchange) error { return x.schemas(wire.ListSchemas) }
 
-// getMetadataSchema is GET /v1/metadata-schemas/{resource}.
+// getMetadataSchema handles GET /v1/metadata-schemas/{resource}.
 func getMetadataSchema(x *exchange) error { return readOne(x, x.server.engine.MetadataSchema) }
 
 func (x *exchange) schemas(ref string) error {
@@ -59,8 +56,7 @@ func (x *exchange) schemas(ref string) error {
 	})
 }
 
-// managed checks that the path of Voucherify's management API names the key's own project, and
-// returns which of its schemas it names.
+// managed checks that the management path names the key's project and returns the schema ID.
 func (x *exchange) managed() (schema string, err error) {
 	id, err := x.idParam()
 	if err != nil {
@@ -72,7 +68,7 @@ func (x *exchange) managed() (schema string, err error) {
 	return x.pathParam("metadataSchemaId")
 }
 
-// manageSchemas is GET /management/v1/projects/{projectId}/metadata-schemas.
+// manageSchemas handles GET /management/v1/projects/{projectId}/metadata-schemas.
 func manageSchemas(x *exchange) error {
 	if _, err := x.managed(); err != nil {
 		return err
@@ -80,7 +76,6 @@ func manageSchemas(x *exchange) error {
 	return x.schemas(wire.ListData)
 }
 
-// manageSchema reads one of them.
 func manageSchema(x *exchange) error {
 	id, err := x.managed()
 	if err != nil {
@@ -91,7 +86,6 @@ func manageSchema(x *exchange) error {
 	})
 }
 
-// putMetadataSchema creates or changes one.
 func putMetadataSchema(x *exchange) error {
 	id, err := x.managed()
 	if err != nil {

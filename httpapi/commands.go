@@ -15,15 +15,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A command from a queue is a request that nobody has sent: it takes the steps of one, with the rights of a key, so there is no
-// second rule for it. docs/guides/webhooks.md has the same table.
+// Queued commands run as synthetic requests with an API key's permissions, so they share every rule
+// with HTTP. docs/guides/webhooks.md documents the mapping.
 
-// commandRequest is the request that does what a type of command asks for.
+// commandRequest maps a command type to a POST route.
 type commandRequest struct {
-	path string // of a POST
-	// of returns what the path names; nil where it names nothing.
+	path string
+	// of returns the path parameter. It is nil if the path has none.
 	of    func(*wire.Command) string
-	field string // of the command, where of finds it
+	field string // command field that holds the path parameter
 }
 
 var commandRequests = map[string]commandRequest{
@@ -44,7 +44,7 @@ func isForCommands(path string) bool {
 	return false
 }
 
-// CarryOut carries out a command with the rights of a caller, as engine.Carrier says.
+// CarryOut implements engine.Carrier. It executes cmd with the caller's permissions.
 func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string, cmd *wire.Command) error {
 	as, known := commandRequests[cmd.Type]
 	if !known {
@@ -66,7 +66,6 @@ func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string,
 	return s.runAs(ctx, engine.Call{Caller: caller}, line, http)
 }
 
-// deputyRequest is a request that nobody has sent.
 func (s *Server) deputyRequest(line *route, body []byte) *fasthttp.RequestCtx {
 	http := new(fasthttp.RequestCtx)
 	http.Init(new(fasthttp.Request), nil, fasthttpLog{s.log})
@@ -77,7 +76,7 @@ func (s *Server) deputyRequest(line *route, body []byte) *fasthttp.RequestCtx {
 	return http
 }
 
-// runAs takes such a request through its steps, with the rights and the key of a call.
+// runAs serves a synthetic request with the permissions and idempotency key of c.
 func (s *Server) runAs(ctx context.Context, c engine.Call, line *route, http *fasthttp.RequestCtx) error {
 	x := s.begin(line, http)
 	defer s.end(x)

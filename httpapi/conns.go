@@ -9,23 +9,21 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// conns are the open connections of a server. They are known to limit their number, in all
-// and for each client, to end those that wait for a request when the server stops, and to
-// close the others at the end.
+// conns tracks open connections to enforce total and per-client limits and to close them at
+// shutdown.
 //
-// fasthttp has such limits too, but it wraps each connection for them, so that its sending
-// side cannot be closed alone (linger.go). At a stop it waits five seconds for a new
-// connection's first byte, and ReadTimeout for the rest of a request.
+// fasthttp's own limits wrap connections, which prevents half-close (linger.go). Its shutdown also
+// waits five seconds for a first byte and ReadTimeout for the rest of a request.
 type conns struct {
 	most, mostOfClient int
 	stopping           atomic.Bool
 
 	mu       sync.Mutex
-	open     map[net.Conn]netip.Addr // guarded by mu, like those below
-	ofClient map[netip.Addr]int      // how many connections a client has
-	probes   map[net.Conn]struct{}   // those of open that are beyond the limits
-	refuse   bool                    // no more may be added
-	none     chan struct{}           // closed when no more may be added and all have ended
+	open     map[net.Conn]netip.Addr // mu guards this and the fields below
+	ofClient map[netip.Addr]int
+	probes   map[net.Conn]struct{} // subset of open admitted over the limits
+	refuse   bool                  // no more may be added
+	none     chan struct{}         // closed once adding is disabled and open is empty
 }
 
 func newConns(most, mostOfClient int) *conns {
@@ -35,8 +33,7 @@ func newConns(most, mostOfClient int) *conns {
 	}
 }
 
-// add counts a connection, unless that is one too many or no more may be added. tooMany says
-// whose connections are too many.
+// add registers conn if allowed. tooMany names the exceeded limit, if any.
 func (c *conns) add(conn net.Conn) (ok bool, tooMany string) {
 	client := clientOf(conn)
 	c.mu.Lock()
@@ -54,7 +51,7 @@ func (c *conns) add(conn net.Conn) (ok bool, tooMany string) {
 	return true, ""
 }
 
-// addProbe counts a connection beyond the limits, of which there may be few.
+// addProbe admits up to probesMax connections over the limits.
 func (c *conns) addProbe(conn net.Conn) bool {
 	client := clientOf(conn)
 	c.mu.Lock()
@@ -68,7 +65,7 @@ func (c *conns) addProbe(conn net.Conn) bool {
 	return true
 }
 
-// remove forgets a connection that has ended. It may be called twice.
+// remove unregisters conn. It is idempotent.
 func (c *conns) remove(conn net.Conn) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -86,7 +83,7 @@ func (c *conns) remove(conn net.Conn) {
 	}
 }
 
-// refuseMore lets no more connections be added. The channel is closed when all have ended.
+// refuseMore rejects new connections and returns a channel that closes when none remain.
 func (c *conns) refuseMore() <-chan struct{} {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -123,10 +120,10 @@ func (c *conns) track(conn net.Conn, state fasthttp.ConnState) {
 	}
 }
 
-// stop ends every connection that waits for a request or for the rest of one. Nothing of
-// such a request was done. A connection whose request is being served ends after its answer,
-// by closeReadIfStopping. That clears serving before it reads stopping, and stop sets
-// stopping before it reads serving, so one of the two ends the connection.
+// stop ends connections that are idle or partway through reading a request, which has had no
+// effect. Others end after their response, in closeReadIfStopping. That path clears serving before
+// reading stopping, and stop sets stopping before reading serving, so one of them always ends the
+// connection.
 func (c *conns) stop() {
 	c.stopping.Store(true)
 	c.mu.Lock()
@@ -144,9 +141,8 @@ func (c *conns) closeReadIfStopping(conn net.Conn) {
 	}
 }
 
-// closeAll ends the connections that are still open, in both directions. There is nobody
-// left to tell of an error. It does not close the sockets: that could wait for a request
-// that hangs on the fast path.
+// closeAll shuts down both directions of every connection, ignoring errors. It avoids Close, which
+// could block on a stuck fast-path request.
 func (c *conns) closeAll() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -161,17 +157,17 @@ func (c *conns) closeAll() {
 	}
 }
 
-// trackedConn is a TCP connection that knows whether a request of it is being served.
+// trackedConn is a TCP connection with request state.
 type trackedConn struct {
 	*net.TCPConn
-	// serving is set when a request was read whole, or its handler begins to read the rest.
-	// It is cleared when the answer was given to fasthttp.
+	// serving is set once a request is fully read or its handler starts reading the rest, and
+	// cleared when fasthttp has the response.
 	serving atomic.Bool
-	// active is set from the first byte that fasthttp gets of a request until its answer is sent.
+	// active is set from the first request byte fasthttp reads until the response is sent.
 	active atomic.Bool
-	// last: the next answer ends the connection.
+	// last closes the connection after the next response.
 	last atomic.Bool
-	// prompt: the next request is read as soon as it is there, unless the process stands still.
+	// prompt means the next request is read on arrival, unless the process stalls.
 	prompt atomic.Bool
 }
 
@@ -192,26 +188,23 @@ func trackedOf(c net.Conn) *trackedConn {
 	return nil
 }
 
-// markServing notes that a shutdown has to wait for the request on c.
+// markServing makes shutdown wait for the request on c.
 func markServing(c net.Conn) {
 	if t := trackedOf(c); t != nil {
 		t.serving.Store(true)
 	}
 }
 
-// closeRead wakes whoever waits for bytes of c with an end of input. The sending side stays
-// open: fasthttp may still hold the answer to an earlier request, and a client that has sent
-// half a request is told that nothing was done. A connection that is not TCP has no such
-// half; fasthttp ends it later.
+// closeRead wakes readers of c with EOF. The write side stays open for a buffered response, or the
+// error for a partial request. Non-TCP connections are left to fasthttp.
 func closeRead(c net.Conn) {
 	if t := trackedOf(c); t != nil {
 		_ = t.CloseRead() // fails if the connection is closed already
 	}
 }
 
-// clientOf returns the address that counts as one client: an IPv4 address, or the /64 of an
-// IPv6 address, which is what a household gets. All connections that are not TCP count as
-// one client.
+// clientOf returns the key for per-client limits: an IPv4 address or an IPv6 /64 (one household).
+// Non-TCP connections share one key.
 func clientOf(conn net.Conn) netip.Addr {
 	tcp, ok := conn.RemoteAddr().(*net.TCPAddr)
 	if !ok {

@@ -6,12 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// listConsents is GET /v1/consents.
+// listConsents handles GET /v1/consents.
 func listConsents(x *exchange) error {
 	return x.answer(x.server.engine.Consents(x.ctx, x.call))
 }
 
-// updateConsents is PUT /v1/customers/{customerId}/consents.
+// updateConsents handles PUT /v1/customers/{customerId}/consents.
 func updateConsents(x *exchange) error {
 	customer, said, err := x.consents()
 	if err != nil {
@@ -20,12 +20,12 @@ func updateConsents(x *exchange) error {
 	return x.done(x.server.engine.UpdateConsents(x.ctx, x.call, customer, said))
 }
 
-// publicConsents is GET /client/v1/consents.
+// publicConsents handles GET /client/v1/consents.
 func publicConsents(x *exchange) error {
 	return x.answer(x.server.engine.PublicConsents(x.ctx, x.call, x.shopper))
 }
 
-// publicUpdateConsents is PUT /client/v1/customers/{customerId}/consents.
+// publicUpdateConsents handles PUT /client/v1/customers/{customerId}/consents.
 func publicUpdateConsents(x *exchange) error {
 	customer, said, err := x.consents()
 	if err != nil {
@@ -34,7 +34,7 @@ func publicUpdateConsents(x *exchange) error {
 	return x.done(x.server.engine.PublicUpdateConsents(x.ctx, x.call, x.shopper, customer, said))
 }
 
-// consents reads whose they are, and a body such as {"newsletter": true}.
+// consents reads the customer ID and a body such as {"newsletter": true}.
 func (x *exchange) consents() (customer string, said map[string]bool, err error) {
 	if customer, err = x.idParam(); err != nil {
 		return "", nil, err

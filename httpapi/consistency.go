@@ -6,11 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// headerDataAge says how old an answer may be that was allowed to be, in milliseconds.
+// headerDataAge reports the maximum age of a stale read, in milliseconds.
 const headerDataAge = "X-Data-Age"
 
-// consistency reads whether an answer may be old. Unless a client says so, none is: whichever node
-// is asked, it first makes sure that it has all that was acknowledged before.
+// consistency parses the consistency parameter. By default, reads on any node reflect all
+// acknowledged writes.
 func (x *exchange) consistency() error {
 	args := x.http.QueryArgs()
 	switch given := string(args.Peek("consistency")); given {

@@ -17,11 +17,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A site is a page of package web for one kind of people, with all addresses below its path. It asks
-// the API one folder above it, and works behind any prefix: its addresses are relative.
+// site is a single-page app from package web. Its URLs are relative, with the API one level up, so
+// it works behind any prefix.
 type site struct {
 	path, index string
-	framed      bool // by pages of the shop
+	framed      bool // the shop may embed it in a frame
 }
 
 var sites = [...]site{{path: "/console", index: "index.html"}, {path: "/till", index: "till.html"}, {path: "/my", index: "my.html", framed: true}}
@@ -29,18 +29,17 @@ var sites = [...]site{{path: "/console", index: "index.html"}, {path: "/till", i
 // console serves the pages of package web.
 type console struct {
 	files     fs.FS
-	languages map[string][]byte // by the file of a page
+	languages map[string][]byte // keyed by index file
 
 	mu   sync.Mutex
-	read map[string]*page // guarded by mu; no more than there are files
+	read map[string]*page // guarded by mu; at most one entry per file
 }
 
-// page is a file as a browser gets it.
 type page struct {
 	body, zipped []byte
 }
 
-// pageTypes are the content types of what a build consists of: a machine's own table may lack them.
+// pageTypes maps extensions to content types, since the system's MIME table may lack them.
 var pageTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".svg": "image/svg+xml",
 	".webmanifest": "application/manifest+json", ".json": "application/json",
@@ -69,14 +68,14 @@ func (c *console) open(name string) (*page, error) {
 	return p, nil
 }
 
-// serveSite answers with a file, or with the page that every other address of a site is.
+// serveSite serves static files, falling back to the site's index page.
 func (s *Server) serveSite(of *site) func(*exchange) error {
 	return func(x *exchange) error {
 		raw, _, _ := bytes.Cut(x.http.RequestURI(), []byte("?"))
-		if at := bytes.Index(raw, []byte("://")); at >= 0 { // a proxy's form
+		if at := bytes.Index(raw, []byte("://")); at >= 0 { // absolute-form request target
 			raw = x.http.Request.URI().PathOriginal()
 		}
-		if string(raw) == of.path { // without the slash its addresses would be those of the folder above
+		if string(raw) == of.path { // relative URLs need the trailing slash
 			x.http.Response.Header.Set(fasthttp.HeaderLocation, of.path[1:]+"/")
 			x.http.SetStatusCode(fasthttp.StatusPermanentRedirect)
 			return nil
@@ -97,7 +96,7 @@ func (s *Server) serveFile(x *exchange, name string) error {
 	h := &x.http.Response.Header
 	h.SetContentType(pageTypes[path.Ext(name)])
 	h.Set(fasthttp.HeaderXContentTypeOptions, "nosniff")
-	if strings.HasPrefix(name, "assets/") { // its name changes with its content
+	if strings.HasPrefix(name, "assets/") { // content-hashed name
 		h.Set(fasthttp.HeaderCacheControl, "public, max-age=31536000, immutable")
 	}
 	h.Set(fasthttp.HeaderVary, fasthttp.HeaderAcceptEncoding)
@@ -110,7 +109,7 @@ func (s *Server) serveFile(x *exchange, name string) error {
 	return nil
 }
 
-// serveIndex answers with the page, which lies depth folders below the site's own.
+// serveIndex serves the index page for a URL depth levels below the site root.
 func (s *Server) serveIndex(x *exchange, of *site, depth int) error {
 	p, err := s.console.open(of.index)
 	if err != nil {
@@ -137,8 +136,8 @@ func (s *Server) serveIndex(x *exchange, of *site, depth int) error {
 	}
 	h := &x.http.Response.Header
 	h.SetContentType(pageTypes[".html"])
-	// Styles are set by the page's own script, which is told the nonce. Nothing of another host
-	// is asked for, and only the shop's own pages show its customers' page in a frame.
+	// The page's script injects styles using the nonce. Nothing loads from other hosts, and only
+	// the shop's origins may frame the customer portal.
 	h.Set(fasthttp.HeaderContentSecurityPolicy, "default-src 'none'; script-src 'self'; style-src 'self' 'nonce-"+nonce+
 		"'; img-src 'self' data:; connect-src 'self'; manifest-src 'self'; base-uri 'self'; form-action 'self'; frame-ancestors "+frames)
 	h.Set(fasthttp.HeaderXContentTypeOptions, "nosniff")

@@ -7,20 +7,20 @@ import (
 	"github.com/scrip-engine/scrip/languages"
 )
 
-// A page brings along its words of the languages that a shop has added: so it asks for nothing more, and has them without network.
+// Custom translations are inlined in the page, so they need no extra request and work offline.
 
-// languagesPlace begins the element that has them.
 const languagesPlace = `<script type="application/json" id="languages">`
 
 type pageLanguage struct {
 	Tag   string          `json:"tag"`
 	Name  string          `json:"name"`
 	Words languages.Words `json:"words"`
-	// Said is what the server says, for the console.
+	// Said translates server messages for the console.
 	Said languages.Words `json:"said,omitempty"`
 }
 
-// languagesOfPages returns languagesPlace with its content, by the file of each page that has any. No text ends the element: < is escaped.
+// languagesOfPages returns languagesPlace plus its JSON, keyed by index file. < is escaped, so no
+// string can close the element.
 func languagesOfPages(added languages.Set) (map[string][]byte, error) {
 	of := map[string][]pageLanguage{}
 	for _, l := range added {

@@ -8,24 +8,23 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// headerCustomerToken carries what POST /v1/customers/{customerId}/token gave.
+// headerCustomerToken carries the token from POST /v1/customers/{customerId}/token.
 const headerCustomerToken = "X-Customer-Token"
 
-// What browsers ask before they send a request with a key.
+// CORS header values.
 const (
 	crossOriginMethods = "GET, HEAD, POST, PUT"
 	crossOriginHeaders = "Accept, Content-Type, Idempotency-Key, Traceparent, Tracestate, X-Client-Application-Id, X-Client-Token, " + headerCustomerToken +
 		", X-Request-Id, X-Voucherify-Channel, X-Voucherify-Double-Opt-In"
 	crossOriginExposed = "Retry-After, " + headerRateLimitRetry + ", " + headerRequestID
-	// crossOriginSeconds is how long a browser remembers the answer. An origin that a project
-	// no longer names is refused by the request itself.
+	// crossOriginSeconds is the preflight cache lifetime. The actual request still rejects a
+	// removed origin.
 	crossOriginSeconds = "600"
 )
 
-// crossOrigin lets the pages of named sites read the answers of /client/v1, errors too. An
-// origin is always named, never "*": the library for browsers sends cookies along, and with
-// them a browser accepts nothing else. The key, which the request that asks does not have,
-// decides whose origins count.
+// crossOrigin adds CORS headers to /client/v1 responses, including errors. It echoes the origin
+// because the browser SDK sends cookies, which rules out "*". Preflights carry no key, so the
+// per-project check happens on the actual request.
 func (s *Server) crossOrigin(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		if !bytes.HasPrefix(ctx.Request.URI().PathOriginal(), []byte(clientPath)) {
@@ -49,16 +48,14 @@ func (s *Server) crossOrigin(next fasthttp.RequestHandler) fasthttp.RequestHandl
 	}
 }
 
-// networkBits are how much of an address a provider gives to one customer: all of an IPv4
-// address, and 56 bits of IPv6 (RFC 6177).
+// Prefix lengths that an ISP assigns to one subscriber (RFC 6177 for IPv6).
 const (
 	networkBitsIPv4 = 32
 	networkBitsIPv6 = 56
 )
 
-// network is that of the client: the last address of X-Forwarded-For that is no proxy's. It
-// is the zero value where nobody can know it: without trusted proxies every connection may
-// be that of a proxy.
+// network returns the client's network, or the zero value if unknown. Without trusted proxies it is
+// always unknown, since any peer could be a proxy.
 func (x *exchange) network() netip.Prefix {
 	if len(*x.server.proxies.Load()) == 0 {
 		return netip.Prefix{}
@@ -75,8 +72,8 @@ func (x *exchange) network() netip.Prefix {
 	return network
 }
 
-// client is the address that a request comes from, as far as trusted proxies tell it; without any, the
-// other end of the connection. It is the zero value where a trusted proxy does not say for whom it asks.
+// client returns the peer address or, behind trusted proxies, the last untrusted X-Forwarded-For
+// entry. It returns the zero value if that entry is missing or invalid.
 func (x *exchange) client() netip.Addr {
 	remote := x.http.RemoteAddr()
 	if x.fast != nil {

@@ -4,28 +4,28 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// putCustomer is POST /v1/customers: create, or update by id or source id.
+// putCustomer handles POST /v1/customers, upserting by ID or source ID.
 func putCustomer(x *exchange) error { return answered(x, x.server.engine.PutCustomer) }
 
-// getCustomer is GET /v1/customers/{customerId}.
+// getCustomer handles GET /v1/customers/{customerId}.
 func getCustomer(x *exchange) error { return readOne(x, x.server.engine.Customer) }
 
-// updateCustomer is PUT /v1/customers/{customerId}.
+// updateCustomer handles PUT /v1/customers/{customerId}.
 func updateCustomer(x *exchange) error { return putOne(x, x.server.engine.UpdateCustomer) }
 
-// deleteCustomer is DELETE /v1/customers/{customerId}.
+// deleteCustomer handles DELETE /v1/customers/{customerId}.
 func deleteCustomer(x *exchange) error { return deleteOne(x, x.server.engine.DeleteCustomer) }
 
-// deleteCustomerPermanently is POST /v1/customers/{customerId}/permanent-deletion.
+// deleteCustomerPermanently handles POST /v1/customers/{customerId}/permanent-deletion.
 func deleteCustomerPermanently(x *exchange) error {
 	return readOne(x, x.server.engine.DeleteCustomerPermanently)
 }
 
-// mergeCustomers is POST /v1/customers/{customerId}/merge.
+// mergeCustomers handles POST /v1/customers/{customerId}/merge.
 func mergeCustomers(x *exchange) error { return putOne(x, x.server.engine.MergeCustomers) }
 
-// listCustomers is GET /v1/customers. The SDK asks for the next page with starting_after, the
-// created_at of the last customer that it has.
+// listCustomers handles GET /v1/customers. The SDK paginates with starting_after, the last
+// customer's created_at.
 func listCustomers(x *exchange) error {
 	q := x.query()
 	q.unsupported("ids")

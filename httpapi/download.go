@@ -11,18 +11,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A download is a stream of all there is. Making it is work for the processors, so few downloads work at a time, and
-// redemptions find the others free. One that waits for its client has no part in that.
+// Downloads are CPU-intensive, so only a few run at once, leaving CPUs free for redemptions. A
+// download blocked on its client holds no slot.
 
-// exportLifeMax bounds a download. It is enough for the largest campaign of one node, at a
-// megabyte a second.
+// exportLifeMax is the download timeout, enough for a node's largest campaign at 1 MB/s.
 const exportLifeMax = 6 * time.Hour
 
-// downloadsWorking is how many downloads use a processor at a time.
 func downloadsWorking() int { return max(1, runtime.GOMAXPROCS(0)/4) }
 
-// startDownload answers with what write writes. A client that reads nothing for StallTimeout gets a reset, so that it
-// does not take what it has for the whole.
+// startDownload streams the output of write. A client that stalls for StallTimeout is reset, so it
+// cannot mistake a partial file for a complete one.
 func (x *exchange) startDownload(contentType string, write func(st *stream, w io.Writer) error) error {
 	return x.stream(x.server.base, exportLifeMax, contentType, true, func(st *stream, w *bufio.Writer) error {
 		p := &paced{progress: progress{st, w}}
@@ -35,14 +33,14 @@ func (s *Server) takeDownload(key uint32) error {
 	return s.downloads.take(key, s.limits.Downloads, s.limits.DownloadsPerKey, "downloads")
 }
 
-// paced is progress for a download, which takes its turn between two writes. One goroutine uses it.
+// paced holds a CPU slot between writes. It is not safe for concurrent use.
 type paced struct {
 	progress
 	works bool
 }
 
 func (p *paced) Write(b []byte) (int, error) {
-	p.rest() // the client may take its time
+	p.rest() // the write may block
 	n, err := p.progress.Write(b)
 	if err != nil {
 		return n, err
@@ -56,7 +54,6 @@ func (p *paced) Write(b []byte) (int, error) {
 	}
 }
 
-// rest lets another download work.
 func (p *paced) rest() {
 	if p.works {
 		<-p.st.server.working
@@ -64,8 +61,8 @@ func (p *paced) rest() {
 	}
 }
 
-// exportCampaignCSV is GET /v1/campaigns/{campaignId}/codes.csv: all codes of a campaign. They
-// are written as they are read, so their number does not matter.
+// exportCampaignCSV handles GET /v1/campaigns/{campaignId}/codes.csv, streaming any number of
+// codes.
 func exportCampaignCSV(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -75,7 +72,7 @@ func exportCampaignCSV(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	// An error is answered now: after the stream has begun there is no status.
+	// Fail early: the status cannot change once streaming starts.
 	c, err := x.server.engine.Campaign(x.ctx, x.call, id)
 	if err != nil {
 		return err
@@ -86,7 +83,7 @@ func exportCampaignCSV(x *exchange) error {
 	})
 }
 
-// exportAllCSV is GET /v1/codes.csv: all codes of the project, also those of no campaign.
+// exportAllCSV handles GET /v1/codes.csv, which includes standalone codes.
 func exportAllCSV(x *exchange) error {
 	sheet, err := x.forSpreadsheet()
 	if err != nil {
@@ -98,8 +95,8 @@ func exportAllCSV(x *exchange) error {
 	})
 }
 
-// forSpreadsheet reads for=spreadsheet, with which no text of a CSV file is run or changed where people
-// open it.
+// forSpreadsheet parses for=spreadsheet, which escapes cells so that spreadsheets neither evaluate
+// nor reformat them.
 func (x *exchange) forSpreadsheet() (into func(io.Writer) io.Writer, err error) {
 	q := x.query()
 	if q.oneOf("for", "programs", "spreadsheet") == "spreadsheet" {
@@ -108,8 +105,7 @@ func (x *exchange) forSpreadsheet() (into func(io.Writer) io.Writer, err error) 
 	return func(w io.Writer) io.Writer { return w }, q.err
 }
 
-// exportRejectsCSV is GET /v1/async-actions/{asyncActionId}/rejects.csv: all rows that
-// a job did not carry out.
+// exportRejectsCSV handles GET /v1/async-actions/{asyncActionId}/rejects.csv.
 func exportRejectsCSV(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {

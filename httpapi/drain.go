@@ -7,27 +7,24 @@ import (
 	"time"
 )
 
-// A stop has three steps, so that every request gets an answer that says what to do:
+// Graceful shutdown has three phases, so that every request gets an actionable response:
 //
-//	MoveClients  each connection ends with its next answer, and its client connects again, to
-//	             whoever takes requests by now
-//	Drain        who asks is told that this server stops, and so are large requests that still wait for
-//	             memory; what was begun before is answered. Then nobody uses the engine any more,
-//	             which can close
-//	Shutdown     connections and listeners end
+//   - MoveClients closes each connection after its next response, so clients reconnect.
+//   - Drain rejects new requests and those waiting for memory, and finishes the rest. The engine
+//     can then close.
+//   - Shutdown closes connections and listeners.
 //
-// Shutdown alone does it all, but whoever connects meanwhile finds nobody.
+// Shutdown alone suffices, but new connections are refused while it runs.
 const (
 	leavingNot int32 = iota
 	leavingMoves
 	leavingDrains
 )
 
-// drainLook is how often Drain looks whether all are answered.
 const drainLook = 5 * time.Millisecond
 
-// MoveClients ends each connection that is open now with its next answer. Load balancers that know
-// connections and no requests, as in Kubernetes, send nothing elsewhere before that.
+// MoveClients closes each open connection after its next response. Layer 4 load balancers, as in
+// Kubernetes, reroute clients only when they reconnect.
 func (s *Server) MoveClients() {
 	s.conns.mu.Lock()
 	defer s.conns.mu.Unlock()
@@ -39,7 +36,6 @@ func (s *Server) MoveClients() {
 	s.leaving.CompareAndSwap(leavingNot, leavingMoves)
 }
 
-// endsConnection reports whether the answer of x is the last one of its connection.
 func (x *exchange) endsConnection() bool { return x.server.endsConnection(x.tracked(), x.http.Conn()) }
 
 func (s *Server) endsConnection(t *trackedConn, conn net.Conn) bool {
@@ -54,11 +50,10 @@ func (s *Server) endsConnection(t *trackedConn, conn net.Conn) bool {
 	return s.conns.stopping.Load() || isLastRequest(conn)
 }
 
-// Drain refuses every request that comes from now on, and returns when those from before are
-// answered. When ctx ends first, their contexts are cancelled and their connections closed, as by
-// Shutdown.
+// Drain rejects new requests and waits for those in flight. If ctx is done first, it cancels them
+// and closes their connections, like Shutdown.
 func (s *Server) Drain(ctx context.Context) error {
-	s.leaving.Store(leavingDrains) // a request marks its connection as busy before it reads this, so one of the two is seen
+	s.leaving.Store(leavingDrains) // requests mark their connection busy before loading this, so none is missed
 	s.endStream()
 	look := time.NewTicker(drainLook)
 	defer look.Stop()
@@ -75,20 +70,19 @@ func (s *Server) Drain(ctx context.Context) error {
 	return nil
 }
 
-// drains reports whether the server itself ends what has not arrived whole.
+// drains reports whether the server is aborting partially received requests.
 func (s *Server) drains() bool {
 	return s.leaving.Load() == leavingDrains || s.conns.stopping.Load()
 }
 
-// busy reports whether a request is being served or answered. One that has not arrived whole gets no
-// more time to.
+// busy reports whether any request is in flight. It aborts partially received ones.
 func (c *conns) busy() (is bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for conn := range c.open {
 		t := trackedOf(conn)
 		if t == nil {
-			continue // its end is Shutdown's
+			continue // left to Shutdown
 		}
 		if t.active.Load() {
 			if is = true; !t.serving.Load() {

@@ -23,7 +23,7 @@ type dueKeeper interface {
 
 func dueRoutes() []route {
 	return []route{
-		// Its area is that of lists of codes: who knows the number of an order learns no code by it.
+		// Requires permission to list codes, so an order number alone reveals none.
 		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, body: bodyNone, handle: listSoldCards},
 		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, body: bodyNone, handle: sendCard},
 		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: activateCard},
@@ -37,7 +37,7 @@ func dueRoutes() []route {
 	}
 }
 
-// listSoldCards is GET /v1/orders/{orderId}/gift-cards.
+// listSoldCards handles GET /v1/orders/{orderId}/gift-cards.
 func listSoldCards(x *exchange) error {
 	order, err := x.idParam()
 	if err != nil {
@@ -46,7 +46,8 @@ func listSoldCards(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.SoldCard], error) { return x.server.engine.SoldCards(x.ctx, x.call, order) })
 }
 
-// sendCard is POST /v1/orders/{orderId}/gift-cards/{cardNumber}/send. Who asks is not who gets the card.
+// sendCard handles POST /v1/orders/{orderId}/gift-cards/{cardNumber}/send. The caller is not the
+// recipient, so the code is omitted.
 func sendCard(x *exchange) error {
 	return readWithin(x, "cardNumber", func(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error) {
 		out, err := x.server.engine.SendCard(ctx, c, order, number)
@@ -57,13 +58,14 @@ func sendCard(x *exchange) error {
 	})
 }
 
-// activateCard is POST /v1/vouchers/{code}/activation.
+// activateCard handles POST /v1/vouchers/{code}/activation.
 func activateCard(x *exchange) error { return putOne(x, x.server.engine.ActivateCard) }
 
-// replaceCard is POST /v1/vouchers/{code}/replacement.
+// replaceCard handles POST /v1/vouchers/{code}/replacement.
 func replaceCard(x *exchange) error { return putOne(x, x.server.engine.ReplaceCard) }
 
-// getCardPage is GET /gift-cards/{pageId}: a card to print. Browsers open it without a key, so the id is signed.
+// getCardPage handles GET /gift-cards/{pageId}, a printable card. It needs no API key, so the ID is
+// signed.
 func getCardPage(x *exchange) error {
 	name, err := x.idParam()
 	if err != nil {
@@ -72,13 +74,13 @@ func getCardPage(x *exchange) error {
 	return x.plainPage(x.server.engine.CardPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage))))
 }
 
-// getAutomations is GET /v1/automations.
+// getAutomations handles GET /v1/automations.
 func getAutomations(x *exchange) error { return x.answer(x.server.engine.Automations(x.ctx, x.call)) }
 
-// updateAutomations is PUT /v1/automations.
+// updateAutomations handles PUT /v1/automations.
 func updateAutomations(x *exchange) error { return answered(x, x.server.engine.UpdateAutomations) }
 
-// stopPage is GET and POST /stop/{pageId}. Mail programs post there by themselves when their reader says so (RFC 8058).
+// stopPage handles GET and POST /stop/{pageId}, including one-click unsubscribe (RFC 8058).
 func stopPage(x *exchange) error {
 	name, err := x.idParam()
 	if err != nil {
@@ -87,7 +89,7 @@ func stopPage(x *exchange) error {
 	return x.plainPage(x.server.engine.StopPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage)), x.http.IsPost()))
 }
 
-// plainPage answers with a page that has no script, and whose address is a secret.
+// plainPage serves a script-free page at a secret URL.
 func (x *exchange) plainPage(html string, err error) error {
 	if err != nil {
 		return err

@@ -9,7 +9,7 @@ import (
 
 const earningRuleID = "earningRuleId"
 
-// createEarningRules is POST /v1/loyalties/{campaignId}/earning-rules: a list of them.
+// createEarningRules handles POST /v1/loyalties/{campaignId}/earning-rules, which takes an array.
 func createEarningRules(x *exchange) error {
 	return putOne(x, func(ctx context.Context, c engine.Call, program string, req *[]wire.EarningRuleCreate) (*[]wire.EarningRule, error) {
 		rules, err := x.server.engine.CreateEarningRules(ctx, c, program, *req)
@@ -40,5 +40,5 @@ func switchEarningRule(x *exchange, on bool) error {
 	})
 }
 
-// estimatePoints is POST /v1/loyalties/{campaignId}/qualifications.
+// estimatePoints handles POST /v1/loyalties/{campaignId}/qualifications.
 func estimatePoints(x *exchange) error { return putOne(x, x.server.engine.EstimatePoints) }

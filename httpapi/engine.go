@@ -10,10 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Engine is what the server needs of *engine.Engine. All methods may be called
-// from any number of goroutines. Every error is a *wire.Error; any other is
-// answered as internal_error. An implementation keeps nothing of a request, nor
-// of its strings, after it returned: requests are pooled here.
+// Engine is the subset of *engine.Engine that the server uses. Methods must be safe for concurrent
+// use. Errors other than *wire.Error become internal_error. Requests are pooled, so implementations
+// must not retain them or their strings.
 type Engine interface {
 	authenticator
 	manager
@@ -48,29 +47,26 @@ type Engine interface {
 }
 
 type authenticator interface {
-	// Authenticate and AuthenticateBearer do not keep their arguments, which
-	// belong to the connection.
+	// Authenticate and AuthenticateBearer must not retain their arguments.
 	Authenticate(appID, token []byte) (engine.Caller, bool)
 	AuthenticateBearer(token []byte) (engine.Caller, bool)
-	// MayDeny returns an error where credentials that open nothing here may be good all the same.
+	// MayDeny returns an error if credentials unknown to this node might still be valid.
 	MayDeny() error
-	// OpensFrom is asked for callers that are Bound.
+	// OpensFrom reports whether a Bound caller may connect from addr.
 	OpensFrom(c engine.Caller, addr netip.Addr) bool
 	OAuthToken(appID, token []byte) (wire.OAuthToken, error)
 	RevokeToken(ctx context.Context, c engine.Call, token string) error
 	IntrospectToken(ctx context.Context, c engine.Call, token string) (*wire.OAuthTokenState, error)
-	// Denied reports a refused request: an app id without a valid key, or a caller whose role
-	// is not sufficient.
+	// Denied records an authentication failure (appID) or authorization failure (caller).
 	Denied(appID []byte, caller engine.Caller)
 }
 
 type redeemer interface {
-	// RedemptionRefused counts a redemption that was refused with an error key before the
-	// methods below were called.
+	// RedemptionRefused counts, by error key, a redemption rejected before it reached the engine.
 	RedemptionRefused(key string)
 	Redeem(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error
-	// RedeemLater is Redeem without waiting. If it returns true, the engine calls to with the
-	// result, and owns req and out until then.
+	// RedeemLater is an asynchronous Redeem. If pending, the engine owns req and out until it
+	// delivers the result.
 	RedeemLater(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to engine.Answered) (pending bool, err error)
 	// BeginWave is called before several requests that were read together.
 	BeginWave() engine.Wave
@@ -87,7 +83,7 @@ type redeemer interface {
 	ChangeOrder(ctx context.Context, c engine.Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error
 	BeyondLimit(ctx context.Context, c engine.Call, q engine.BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error)
 	UpdateBeyondLimit(ctx context.Context, c engine.Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error)
-	// Return records that goods of an order come back. Its codes stay used.
+	// Return records returned items. The order's codes stay redeemed.
 	Return(ctx context.Context, c engine.Call, redemptionID string, req *wire.ReturnRequest) (*wire.Return, error)
 	Find(ctx context.Context, c engine.Call, text string) (*wire.List[wire.Found], error)
 	Redemption(ctx context.Context, c engine.Call, id string) (*wire.RedemptionEntry, error)
@@ -103,7 +99,7 @@ type voucherKeeper interface {
 	DeleteVoucher(ctx context.Context, c engine.Call, code string) error
 	Vouchers(ctx context.Context, c engine.Call, q engine.VoucherQuery) (*wire.List[wire.Voucher], error)
 	SetVoucherEnabled(ctx context.Context, c engine.Call, code string, on bool) (*wire.Voucher, error)
-	// ReleaseSession succeeds also when the session held nothing of the voucher.
+	// ReleaseSession succeeds even if the session has no reservation on the voucher.
 	ReleaseSession(ctx context.Context, c engine.Call, code, session string) error
 	EndSession(ctx context.Context, c engine.Call, session string) error
 	ChangeBalance(ctx context.Context, c engine.Call, code string, req *wire.BalanceChange) (*wire.BalanceResponse, error)
@@ -117,13 +113,13 @@ type voucherKeeper interface {
 
 type exporter interface {
 	CreateExport(ctx context.Context, c engine.Call, req *wire.ExportCreate) (*wire.Export, error)
-	// ExportTransactions exports the ledger of a code, or with code "" those of a campaign.
+	// ExportTransactions exports a code's ledger, or a campaign's if code is empty.
 	ExportTransactions(ctx context.Context, c engine.Call, code, campaign string, req *wire.ExportCreate) (*wire.Export, error)
 	Export(ctx context.Context, c engine.Call, id string) (*wire.Export, error)
 	Exports(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Export], error)
 	DeleteExport(ctx context.Context, c engine.Call, id string) error
 	ExportFile(ctx context.Context, c engine.Call, id string) (*engine.ExportFile, error)
-	// ExportLink returns who may read the export with the token of its link.
+	// ExportLink authenticates the token of a download link.
 	ExportLink(id, token string) (engine.Caller, bool)
 }
 
@@ -143,12 +139,12 @@ type campaignKeeper interface {
 	Preflight(ctx context.Context, c engine.Call, nameOrID string, req *wire.PreflightRequest) (*wire.Preflight, error)
 	AddVoucher(ctx context.Context, c engine.Call, campaign, code string, req *wire.VoucherCreate) (*wire.Voucher, error)
 	Generate(ctx context.Context, c engine.Call, campaign string, count int64, req *wire.GenerateRequest) (*wire.Accepted, error)
-	// Import reads body to its end before it accepts; an error of body means
-	// that nothing was accepted. An empty campaign means standalone vouchers.
+	// ImportFile reads all of body before accepting; after a read error nothing is imported. An
+	// empty campaign means standalone vouchers.
 	ImportFile(ctx context.Context, c engine.Call, req *engine.ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error)
-	// ImportRows is Import for files whose rows change or create an object each, as kind says.
+	// ImportRows imports a file in which each row upserts an object of the given kind.
 	ImportRows(ctx context.Context, c engine.Call, kind string, format engine.ImportFormat, body io.Reader) (*wire.Accepted, error)
-	// TryRows says what would come of such a file, and changes nothing.
+	// TryRows is a dry run of ImportRows.
 	TryRows(ctx context.Context, c engine.Call, kind string, format engine.ImportFormat, body io.Reader) (*wire.ImportReport, error)
 	ImportAnswers(ctx context.Context, c engine.Call, page engine.Page) (*wire.List[wire.ImportAnswer], error)
 	DeleteImportAnswer(ctx context.Context, c engine.Call, id string) error
@@ -203,8 +199,8 @@ type customerKeeper interface {
 	Customers(ctx context.Context, c engine.Call, q engine.CustomerQuery) (*wire.List[wire.CustomerAnswer], error)
 }
 
-// catalogKeeper has what offers speak of. A Put without a name finds the object by the ids of
-// the request, or creates it.
+// catalogKeeper manages the objects that offers reference. A Put with an empty reference upserts by
+// the IDs in the request.
 type catalogKeeper interface {
 	PutProduct(ctx context.Context, c engine.Call, idOrSource string, req *wire.ProductPut) (*wire.Product, error)
 	Product(ctx context.Context, c engine.Call, idOrSource string) (*wire.Product, error)
@@ -229,20 +225,20 @@ type catalogKeeper interface {
 	Category(ctx context.Context, c engine.Call, idOrName string) (*wire.Category, error)
 	Categories(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Category], error)
 	DeleteCategory(ctx context.Context, c engine.Call, idOrName string) error
-	// OwnProject refuses a project to which the caller's key does not belong.
+	// OwnProject fails unless the caller's key belongs to project.
 	OwnProject(ctx context.Context, c engine.Call, project string) error
 	PutMetadataSchema(ctx context.Context, c engine.Call, idOrObject string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error)
 	MetadataSchema(ctx context.Context, c engine.Call, idOrObject string) (*wire.MetadataSchema, error)
-	// MetadataSchemas lists them all, under the name dataRef.
+	// MetadataSchemas lists schemas under the key dataRef.
 	MetadataSchemas(ctx context.Context, c engine.Call, dataRef, filters string) (*wire.List[wire.MetadataSchema], error)
 	DeleteMetadataSchema(ctx context.Context, c engine.Call, idOrObject string) error
 }
 
 type publisher interface {
-	// Publish gives codes to a customer.
+	// Publish assigns codes to a customer.
 	Publish(ctx context.Context, c engine.Call, req *wire.PublicationCreate) (*wire.Publication, error)
 	Publications(ctx context.Context, c engine.Call, q engine.PublicationQuery) (*wire.List[wire.Publication], error)
-	// Redeemables lists the codes that a customer has, Activities what happened to the customer.
+	// Redeemables lists a customer's codes.
 	Redeemables(ctx context.Context, c engine.Call, idOrSource string, q engine.WalletQuery) (*wire.List[wire.HeldRedeemable], error)
 	Activities(ctx context.Context, c engine.Call, idOrSource string, q engine.ActivityQuery) (*wire.List[wire.Event], error)
 }
@@ -257,27 +253,27 @@ type orderKeeper interface {
 }
 
 type observer interface {
-	// DataAge is how old what a stale Call reads may be, if that is known.
+	// DataAge returns the maximum age of a stale read, if known.
 	DataAge() (time.Duration, bool)
 	// Zone is the time zone of the caller's project.
 	Zone(c engine.Call) *time.Location
-	// Defaults says whose defaults hold in the caller's project.
+	// Defaults returns the name of the project's set of defaults.
 	Defaults(c engine.Call) string
 	AsyncAction(ctx context.Context, c engine.Call, id string) (*wire.AsyncAction, error)
 	UndoJob(ctx context.Context, c engine.Call, id string) (*wire.Accepted, error)
 	CancelJob(ctx context.Context, c engine.Call, id string) (*wire.AsyncAction, error)
-	// RejectsCSV writes the rows that a job did not carry out to w as it reads them.
+	// RejectsCSV streams a job's rejected rows to w.
 	RejectsCSV(ctx context.Context, c engine.Call, id string, w io.Writer) error
 	AsyncActions(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.AsyncAction], error)
 	Events(ctx context.Context, c engine.Call, cursor string, limit int) (*wire.List[wire.Event], error)
-	// EventsFrom returns the cursor before everything that happened from an instant on.
+	// EventsFrom returns the cursor preceding all events at or after at.
 	EventsFrom(ctx context.Context, c engine.Call, at wire.Time) (string, error)
 	// EventsNow returns the cursor after everything that was acknowledged before the call.
 	EventsNow(ctx context.Context, c engine.Call) (string, error)
 	// FollowEvents delivers the events after cursor, or all events if it is empty, until ctx
 	// ends or deliver returns an error. It calls deliver from one goroutine at a time.
 	FollowEvents(ctx context.Context, c engine.Call, cursor string, deliver func(wire.Event) error) error
-	// FollowTestEvents delivers those that SendTestEvent sends on this node, in the same way.
+	// FollowTestEvents is like FollowEvents for test events sent on this node.
 	FollowTestEvents(ctx context.Context, c engine.Call, deliver func(wire.Event) error) error
 	SendTestEvent(ctx context.Context, c engine.Call, req *wire.TestEventSend) (*wire.TestEventSent, error)
 }
@@ -296,45 +292,44 @@ type keyKeeper interface {
 	RevokeKey(ctx context.Context, c engine.Call, id string) error
 }
 
-// shopperServer is for public keys, and for who keeps an eye on them.
+// shopperServer serves public-key requests and manages brute-force protection.
 type shopperServer interface {
-	// AuthenticatePublic does not keep its arguments.
+	// AuthenticatePublic must not retain its arguments.
 	AuthenticatePublic(appID, token []byte) (engine.Caller, bool)
 	// OriginAllowed reports whether pages of an origin may use public keys of a project, or of
 	// any project if it is 0.
 	OriginAllowed(project uint32, origin []byte) bool
-	// PublicOrigins are the sites of all projects.
+	// PublicOrigins returns the allowed origins of all projects.
 	PublicOrigins() []string
 	PublicValidate(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.RedeemRequest, out *wire.ValidationResponse) error
 	PublicValidateVoucher(ctx context.Context, c engine.Call, s engine.Shopper, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error)
 	PublicRedeem(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error
-	// CustomerToken proves to public keys who a customer is.
+	// CustomerToken issues a token that identifies a customer in public-key requests.
 	CustomerToken(ctx context.Context, c engine.Call, idOrSource string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error)
 	PublicValidatePromotions(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error)
-	// PublicPublish gives the customer of the token a code of a campaign.
+	// PublicPublish assigns a campaign code to the token's customer.
 	PublicPublish(ctx context.Context, c engine.Call, s engine.Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error)
 	PublicQualify(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.QualificationRequest) (*wire.Qualification, error)
 	PublicPromotionTiers(ctx context.Context, c engine.Call, s engine.Shopper, p engine.Page) (*wire.List[wire.PromotionTier], error)
 	PublicVouchers(ctx context.Context, c engine.Call, s engine.Shopper, q engine.VoucherQuery) (*wire.List[wire.Voucher], error)
 	PublicConsents(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.Consents, error)
 	PublicUpdateConsents(ctx context.Context, c engine.Call, s engine.Shopper, customer string, said map[string]bool) error
-	// PublicCustomer adds to the profile of the customer of the token, PublicTrack keeps an event.
+	// PublicCustomer adds to the profile of the token's customer.
 	PublicCustomer(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.Customer) (*wire.CustomerAnswer, error)
 	PublicTrack(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)
-	// Picture is what the address of an asset shows. Whoever knows the address may see it.
+	// Picture returns an asset's image. The ID alone grants access.
 	Picture(id string) (image []byte, contentType string, err error)
 	Guessers(ctx context.Context, c engine.Call) (*wire.List[wire.Guesser], error)
 	ForgetGuesser(ctx context.Context, c engine.Call, id string) error
 }
 
-// operations are what the operators' server needs.
 type operations interface {
 	Status() engine.Status
-	// Ready says whether requests can be served, and if not, why.
+	// Ready reports readiness, with reasons if not ready.
 	Ready() (bool, []string)
-	// RefusesChanges says why changes are refused; "" when they are not.
+	// RefusesChanges returns why writes are rejected, or "".
 	RefusesChanges() string
-	// Live says whether the process works.
+	// Live reports liveness.
 	Live() bool
 	Backup(ctx context.Context, dir string) (engine.BackupInfo, error)
 	// ClockStatus returns the state of the node's clock. AcceptClock accepts a clock that
@@ -343,17 +338,17 @@ type operations interface {
 	AcceptClock(at wire.Time) (engine.ClockStatus, error)
 	// ChangeSigningKey makes every bearer token invalid.
 	ChangeSigningKey(ctx context.Context) error
-	// ClusterStatus asks all nodes how they are. SafeToStop returns why a node is needed.
+	// ClusterStatus queries every node's status. SafeToStop fails if the node is still needed.
 	ClusterStatus(ctx context.Context) (engine.ClusterStatus, error)
 	SafeToStop(ctx context.Context, node string) error
-	// ChangeCluster changes which nodes there are, and which of them lead.
+	// ChangeCluster changes membership or leadership.
 	ChangeCluster(ctx context.Context, change engine.ClusterChange) error
-	// Digests compares what all nodes hold.
+	// Digests compares state across nodes.
 	Digests(ctx context.Context) ([]engine.GroupDigests, error)
-	// OperatorKey makes a key for who has none.
+	// OperatorKey creates an API key without requiring one.
 	OperatorKey(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error)
-	// AuditRecords returns entries of the audit log behind a number, each as JSON.
+	// AuditRecords returns JSON audit entries after a sequence number.
 	AuditRecords(ctx context.Context, after uint64) ([][]byte, error)
-	// StaffLink returns a link for a member, or with create for a new owner.
+	// StaffLink returns a sign-in link for a team member, or for a new owner if create is set.
 	StaffLink(ctx context.Context, email string, create bool) (*wire.StaffLink, error)
 }

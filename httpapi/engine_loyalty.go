@@ -7,8 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// loyaltyKeeper has loyalty programs and their members. Where a method takes a program and a
-// member, the program may be "".
+// loyaltyKeeper manages loyalty programs. In methods that take a member, program may be empty.
 type loyaltyKeeper interface {
 	CreateLoyaltyProgram(ctx context.Context, c engine.Call, req *wire.CampaignCreate) (*wire.Campaign, error)
 	LoyaltyProgram(ctx context.Context, c engine.Call, nameOrID string) (*wire.Campaign, error)
@@ -29,14 +28,14 @@ type loyaltyKeeper interface {
 	MemberTiers(ctx context.Context, c engine.Call, member string) (*wire.List[wire.LoyaltyTier], error)
 	TierEarningRules(ctx context.Context, c engine.Call, program, id string, p engine.Page) (*wire.List[wire.EarningRule], error)
 	TierRewards(ctx context.Context, c engine.Call, program, id string, p engine.Page) (*wire.List[wire.MemberReward], error)
-	// PointsExpiration lists when the points of a member end, and its export those of a program.
+	// PointsExpiration lists a member's points by expiry.
 	PointsExpiration(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.PointsBucket], error)
 	ExportPointsExpiration(ctx context.Context, c engine.Call, program string, req *wire.ExportCreate) (*wire.Export, error)
-	// PendingPoints lists what is to come to a member, or with member "" to all of a program.
+	// PendingPoints lists a member's pending points, or the program's if member is empty.
 	PendingPoints(ctx context.Context, c engine.Call, program, member string, p engine.Page) (*wire.List[wire.PendingPoints], error)
 	ChangePendingPoints(ctx context.Context, c engine.Call, program, member, id string, points wire.Opt[int64], all bool) (*wire.PointsChanged, error)
 	ActivatePendingPoints(ctx context.Context, c engine.Call, program, member, id string) (*wire.PointsChanged, error)
-	// ExportPoints exports the ledger of a member, or with member "" of a whole program.
+	// ExportPoints exports a member's ledger, or the program's if member is empty.
 	ExportPoints(ctx context.Context, c engine.Call, program, member string, req *wire.ExportCreate) (*wire.Export, error)
 
 	CreateEarningRules(ctx context.Context, c engine.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error)
@@ -51,7 +50,7 @@ type loyaltyKeeper interface {
 	Rewards(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Reward], error)
 	UpdateReward(ctx context.Context, c engine.Call, id string, req *wire.RewardPut) (*wire.Reward, error)
 	DeleteReward(ctx context.Context, c engine.Call, id string) error
-	// An assignment is within a program and within a reward: either may be named.
+	// Assignments can be addressed through either the program or the reward.
 	AssignReward(ctx context.Context, c engine.Call, program, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error)
 	Assignment(ctx context.Context, c engine.Call, within, id string) (*wire.RewardAssignment, error)
 	Assignments(ctx context.Context, c engine.Call, within string, p engine.Page) (*wire.List[wire.RewardAssignment], error)

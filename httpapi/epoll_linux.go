@@ -10,8 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// epoll tells the event loop which of its many sockets have something to read. Go's
-// scheduler waits for it as it waits for a socket, so no thread is blocked in it.
+// epoll reports readable sockets. It is itself polled by the Go runtime, so it blocks no thread.
 type epoll struct {
 	fd     int
 	file   *os.File
@@ -25,11 +24,11 @@ func newEpoll() (*epoll, error) {
 	if err != nil {
 		return nil, fmt.Errorf("epoll: %w", err)
 	}
-	if err := unix.SetNonblock(fd, true); err != nil { // os.NewFile then knows that the scheduler can wait for it
+	if err := unix.SetNonblock(fd, true); err != nil { // makes os.NewFile use the runtime poller
 		return nil, errors.Join(fmt.Errorf("epoll: %w", err), unix.Close(fd))
 	}
 	p := &epoll{fd: fd, file: os.NewFile(uintptr(fd), "epoll")}
-	// If no deadline can be set, the scheduler does not wait for the file, and run would end at once.
+	// Deadlines work only on pollable files. Otherwise run would return immediately.
 	if err = p.file.SetReadDeadline(time.Time{}); err == nil {
 		p.raw, err = p.file.SyscallConn()
 	}
@@ -39,7 +38,7 @@ func newEpoll() (*epoll, error) {
 	return p, nil
 }
 
-// add watches fd: run reports what is there already, and then each time that more arrives.
+// add watches fd, edge-triggered. Data already buffered is reported too.
 func (p *epoll) add(fd int) error {
 	return unix.EpollCtl(p.fd, unix.EPOLL_CTL_ADD, fd, &unix.EpollEvent{
 		Events: unix.EPOLLIN | unix.EPOLLRDHUP | unix.EPOLLET, Fd: int32(fd),
@@ -48,9 +47,9 @@ func (p *epoll) add(fd int) error {
 
 func (p *epoll) remove(fd int) error { return unix.EpollCtl(p.fd, unix.EPOLL_CTL_DEL, fd, nil) }
 
-// run calls each with the sockets that are ready, again and again, until close.
+// run passes ready sockets to each until p is closed.
 func (p *epoll) run(each func([]readySocket)) {
-	// The error only says that the file was closed.
+	// Fails only when the file is closed.
 	_ = p.raw.Read(func(uintptr) bool {
 		for {
 			n, err := unix.EpollWait(p.fd, p.events[:], 0)

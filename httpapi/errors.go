@@ -13,9 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// toWireError turns any error of a handler into the body of the answer. known is false for an
-// error that no handler should return. Such an error is logged, and its text is not sent,
-// because it may contain anything.
+// toWireError converts a handler error to a response body. known is false for unexpected errors,
+// whose text may be sensitive and is only logged.
 func toWireError(err error) (body wire.Error, known bool) {
 	if e, ok := errors.AsType[*wire.Error](err); ok && e != nil {
 		return *e, true
@@ -26,21 +25,18 @@ func toWireError(err error) (body wire.Error, known bool) {
 	return wire.NewError(wire.KeyInternalError, ""), false
 }
 
-// refuse builds the error of a key.
 func refuse(key, details string) *wire.Error {
 	e := wire.NewError(key, details)
 	return &e
 }
 
-// refuseField is refuse with the offending field, header or parameter.
 func refuseField(key, field, details string) *wire.Error {
 	e := refuse(key, details)
 	e.Field = field
 	return e
 }
 
-// malformedError says what is wrong with bytes that did not become a request. The statuses
-// are HTTP's own.
+// malformedError maps an HTTP parse error to a wire.Error with the standard status.
 func malformedError(err error) wire.Error {
 	var small *fasthttp.ErrSmallBuffer
 	var timeout net.Error
@@ -60,7 +56,7 @@ func malformedError(err error) wire.Error {
 	return e
 }
 
-// bodyError says why a body could not be read to its end. Nothing was done.
+// bodyError converts a body read error. The request had no effect.
 func bodyError(err error) *wire.Error {
 	var known *wire.Error
 	if errors.As(err, &known) {
@@ -76,7 +72,7 @@ func bodyError(err error) *wire.Error {
 // answerError writes the body and the headers of every failure (H2).
 func (s *Server) answerError(ctx *fasthttp.RequestCtx, e *wire.Error) {
 	if e.Code < 400 || e.Code > 599 {
-		// With such a status a client would take the error for a success.
+		// Clients would treat any other status as success.
 		e.Code = fasthttp.StatusInternalServerError
 	}
 	if ctx.Response.IsBodyStream() {
@@ -85,7 +81,7 @@ func (s *Server) answerError(ctx *fasthttp.RequestCtx, e *wire.Error) {
 	s.answerErrorAs(ctx, e, e.AppendJSON(ctx.Response.SwapBody(nil)[:0]))
 }
 
-// answerErrorAs is answerError with a body of another shape.
+// answerErrorAs is like answerError with a custom body.
 func (s *Server) answerErrorAs(ctx *fasthttp.RequestCtx, e *wire.Error, body []byte) {
 	ctx.SetStatusCode(e.Code)
 	h := &ctx.Response.Header
@@ -106,8 +102,7 @@ func (s *Server) answerErrorAs(ctx *fasthttp.RequestCtx, e *wire.Error, body []b
 	ctx.Response.SwapBody(body)
 }
 
-// RetryAfter returns the Retry-After of an error after which the same request may succeed, or
-// "".
+// RetryAfter returns the Retry-After value for a retryable error, or "".
 func RetryAfter(e *wire.Error) string {
 	switch e.Code {
 	case fasthttp.StatusTooManyRequests, fasthttp.StatusServiceUnavailable, fasthttp.StatusGatewayTimeout:
@@ -122,7 +117,6 @@ func RetryAfter(e *wire.Error) string {
 	return ""
 }
 
-// fail answers an operator.
 func (o *Ops) fail(ctx *fasthttp.RequestCtx, key, details string) {
 	e := refuse(key, details)
 	if after := RetryAfter(e); after != "" {
@@ -131,17 +125,16 @@ func (o *Ops) fail(ctx *fasthttp.RequestCtx, key, details string) {
 	o.json(ctx, e.Code, e)
 }
 
-// headerRateLimitRetry is what clients of Voucherify read instead of Retry-After.
+// headerRateLimitRetry is Voucherify's equivalent of Retry-After.
 const headerRateLimitRetry = "X-Rate-Limit-Retry"
 
-// retryAt returns when a request that got a 429 may be repeated, in Unix seconds. That is never
-// earlier than Retry-After says.
+// retryAt returns when a 429 may be retried, in Unix seconds, never earlier than Retry-After.
 func retryAt(now time.Time, e *wire.Error) int64 {
 	wait := max(retryAfterWait, time.Duration(e.RetryAfter)*time.Second)
 	return now.Add(wait + time.Second - 1).Unix()
 }
 
-// helpLinks makes the Link header of every key.
+// helpLinks builds the Link header for each error key.
 func helpLinks(docsURL string) map[string]string {
 	links := make(map[string]string)
 	for _, info := range wire.Keys() {

@@ -11,20 +11,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/uring"
 )
 
-// eventLoop reads the requests of many connections together, and sends their answers
-// together. Reading a request and sending an answer are system calls. With hundreds of
-// clients they cost as much as all that happens between them, and the processor's caches
-// are cold after each. Here one call of io_uring reads up to readBatchMax requests, or
-// sends as many answers (internal/uring).
+// eventLoop batches socket I/O across connections. With hundreds of clients, read and write system
+// calls cost as much as the handler and evict CPU caches. One io_uring call reads up to
+// readBatchMax requests or sends a batch of responses.
 //
-// A connection joins the loop after joinAfter requests in a row for the fast path, if other
-// requests are being served at that time. In the loop it has no goroutine. It leaves the
-// loop at anything unusual: half a request, a request for fasthttp, a request that arrives
-// before the last answer was sent, the end of the connection, a deadline. Its own reader
-// then continues at the same place. So the loop handles the usual case only.
+// A connection joins after joinAfter consecutive fast-path requests while the server is busy, and
+// gives up its goroutine. It returns to its own reader on anything unusual: a partial, pipelined or
+// fasthttp request, EOF or a deadline.
 //
-// Where io_uring is not available there is no event loop, and every connection keeps its
-// reader.
+// Without io_uring, every connection keeps its reader.
 type eventLoop struct {
 	server  *Server
 	epoll   *epoll
@@ -32,8 +27,8 @@ type eventLoop struct {
 	ready   [epollEventsMax]*fastConn // used by read only
 	writes  writeBatcher
 	batches sync.Pool    // *readBatch
-	crew    crew.Crew    // serves them
-	spread  atomic.Int32 // so many of the next batches get a goroutine for each request
+	crew    crew.Crew    // serves batches
+	spread  atomic.Int32 // upcoming batches to serve with one goroutine per request
 	running sync.WaitGroup
 
 	mu    sync.Mutex
@@ -41,46 +36,45 @@ type eventLoop struct {
 }
 
 const (
-	// readBatchMax is how many requests are read together, and then served one after the
-	// other. The last one waits for the others, some 100 µs if no handler waits.
+	// readBatchMax is the number of requests read together and served sequentially. The last waits
+	// about 100 µs if no handler blocks.
 	readBatchMax = 16
-	// spreadAfter is how long a batch may take before another goroutine helps with it. If that
-	// is held up for as long, spreadBatches batches are served by a goroutine for each request.
+	// spreadAfter is the delay before a second goroutine helps with a batch. If that stalls too,
+	// spreadBatches batches use one goroutine per request.
 	spreadAfter   = 2 * time.Millisecond
 	spreadBatches = 64
-	// batchedReadBytes fits a redemption of one code with all that a shop says of the order.
+	// batchedReadBytes fits a single-code redemption with a full order.
 	batchedReadBytes = 4 << 10
-	// joinAfter keeps out a client that often sends other requests.
+	// joinAfter excludes clients that often leave the fast path.
 	joinAfter = 8
-	// joinAmong is how many requests must be in flight for a connection to join. With fewer
-	// there is little to read together.
+	// joinAmong is the minimum number of in-flight requests that makes batching worthwhile.
 	joinAmong = 8
 	// joinInterval is the longest mean gap between requests at which the server counts as busy. It
 	// covers declines and validations, which finish too quickly to accumulate in flight.
 	joinInterval = 500 * time.Microsecond
 	// epollEventsMax is how many ready connections epoll reports at once.
 	epollEventsMax = 256
-	// processorsPerLoop: reading and sending take a quarter of the time of a redemption.
+	// I/O takes a quarter of a redemption's time.
 	processorsPerLoop = 4
 )
 
-// States of a connection towards the event loop.
+// Values of fastConn.loopState.
 const (
 	loopOutside    = iota // the connection has a reader of its own
 	loopIdle              // the loop waits for its next request
 	loopServing           // its request is being read and served
-	loopMoreToRead        // and more has arrived meanwhile
+	loopMoreToRead        // serving, and more data has arrived
 )
 
-// readySocket has something to read, or has ended.
+// readySocket is a socket that is readable or closed.
 type readySocket struct {
 	fd    int
 	ended bool
 }
 
-// eventLoops are those of a server. They start with its first connection.
+// eventLoops holds a server's loops, started on the first connection.
 type eventLoops struct {
-	off           bool // io_uring is not to be used
+	off           bool // disables io_uring
 	joinAfter     int
 	joinAmong     int64
 	spreadAfter   time.Duration
@@ -133,7 +127,7 @@ func (s *Server) newEventLoop() (*eventLoop, error) {
 	return l, nil
 }
 
-// close ends a loop that has no connection any more.
+// close stops a loop, which must have no connections.
 func (l *eventLoop) close() error {
 	err := l.epoll.close()
 	l.writes.stop()
@@ -142,7 +136,7 @@ func (l *eventLoop) close() error {
 	return errors.Join(err, l.ring.Close(), l.writes.ring.Close())
 }
 
-// stopLoops ends the event loops. All connections have ended, and no new one may come.
+// stopLoops must be called only after the last connection has closed.
 func (s *Server) stopLoops() {
 	s.loops.start.Do(func() {})
 	s.loops.stop.Do(func() {
@@ -157,7 +151,7 @@ func (s *Server) stopLoops() {
 // add takes c over from its reader. If it returns true, the reader must not touch c any more.
 func (l *eventLoop) add(c *fastConn) bool {
 	l.mu.Lock()
-	defer l.mu.Unlock() // read waits for it, so it does not see c before this is done
+	defer l.mu.Unlock() // hides c from read until it is registered
 	if l.epoll.add(c.fd) != nil {
 		return false // the system's limit of watched sockets is reached
 	}
@@ -173,7 +167,7 @@ func (l *eventLoop) remove(c *fastConn) {
 	_ = l.epoll.remove(c.fd) // cannot fail: the descriptor is open and was added
 }
 
-// claim reports whether the loop is to read c now. If so, nobody else touches c.
+// claim reports whether the loop acquired exclusive ownership of c for reading.
 func (c *fastConn) claim(ended bool) bool {
 	for {
 		switch c.loopState.Load() {
@@ -200,7 +194,7 @@ func (c *fastConn) claim(ended bool) bool {
 func (c *fastConn) serveRead(buf *requestBuffer, op *uring.Op) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			_ = c.server.recovered("", "fastpath", cause) // there is nobody to tell
+			_ = c.server.recovered("", "fastpath", cause) // logged; no response is possible
 			c.leaveLoop(exitPanicked)
 		}
 	}()
@@ -223,8 +217,8 @@ func (c *fastConn) serveRead(buf *requestBuffer, op *uring.Op) {
 	}
 }
 
-// leaveLoop gives c back to a reader of its own, which continues with exit. The loop may
-// have been told of the end of input, which epoll does not report to the reader again.
+// leaveLoop hands c to a new reader, which resumes at exit. The loop may have consumed the EOF
+// event, which epoll does not repeat.
 func (c *fastConn) leaveLoop(exit exit) {
 	c.loopState.Store(loopOutside)
 	c.loop.remove(c)
@@ -240,8 +234,7 @@ func (c *fastConn) leaveIdleLoop() {
 	}
 }
 
-// leaveLoopIfLate is for a deadline that passed while c was on its way into the loop. The
-// reader then handles it.
+// leaveLoopIfLate returns c to its reader if its deadline expired while it was joining the loop.
 func (c *fastConn) leaveLoopIfLate() {
 	if c.reading.at.Load() == deadlineEnforced {
 		c.leaveIdleLoop()

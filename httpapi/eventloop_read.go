@@ -16,14 +16,14 @@ type readBatch struct {
 	ops   [readBatchMax]uring.Op
 	data  [readBatchMax][batchedReadBytes]byte
 
-	work  func()       // serve
-	wave  engine.Wave  // of several requests
+	work  func()       // the serve method, bound once
+	wave  engine.Wave  // set only for multiple requests
 	ended atomic.Bool  // wave was ended
 	next  atomic.Int32 // index of the next request to serve
 	left  atomic.Int32 // requests that are not served yet
 	slow  *time.Timer  // calls onSlow
-	help  bool         // a second goroutine serves; used by onSlow only
-	users atomic.Int32 // who may still look at the batch; the last one puts it back
+	help  bool         // a helper was started; used by onSlow only
+	users atomic.Int32 // reference count; the batch is pooled at zero
 }
 
 func newReadBatch(l *eventLoop) *readBatch {
@@ -34,7 +34,7 @@ func newReadBatch(l *eventLoop) *readBatch {
 	return b
 }
 
-// read reads from the connections that have sent something, and has their requests served.
+// read reads ready connections and dispatches their requests.
 func (l *eventLoop) read(all []readySocket) {
 	l.mu.Lock()
 	for i, r := range all {
@@ -57,8 +57,8 @@ func (l *eventLoop) read(all []readySocket) {
 	l.serve(b)
 }
 
-// serve reads the batch and has one goroutine serve it. That is quickest as long as no
-// handler waits for a lock, the disk or another node. See onSlow for when some do.
+// serve reads the batch and serves it on one goroutine, which is fastest unless a handler blocks.
+// See onSlow.
 func (l *eventLoop) serve(b *readBatch) {
 	if b.size == 0 {
 		l.batches.Put(b)
@@ -78,12 +78,11 @@ func (l *eventLoop) serve(b *readBatch) {
 		b.wave = l.server.engine.BeginWave()
 	}
 	b.ended.Store(false)
-	b.users.Store(2) // the goroutine that serves, and the timer, which may be first
+	b.users.Store(2) // the worker and the timer, which may fire first
 	b.slow.Reset(l.server.loops.spreadAfter)
 	l.crew.Go(b.work)
 }
 
-// serveOn serves the batch on so many more goroutines.
 func (b *readBatch) serveOn(goroutines int) {
 	b.users.Add(int32(goroutines))
 	for range goroutines {
@@ -91,7 +90,6 @@ func (b *readBatch) serveOn(goroutines int) {
 	}
 }
 
-// serve takes one request after the other, until all are taken.
 func (b *readBatch) serve() {
 	defer b.release()
 	buf := b.loop.server.getBuffer()
@@ -113,13 +111,12 @@ func (b *readBatch) serve() {
 	}
 }
 
-// onSlow is called when some requests of a batch still wait after spreadAfter. Either a handler
-// waits, or another program has had the processor for as long, which happens all the time on a busy
-// machine. So one more goroutine goes on with the batch. Only if that is held up too, requests get a
-// goroutine each, which costs a tenth of the processor's time.
+// onSlow runs when a batch is unfinished after spreadAfter. The cause may be a blocked handler or
+// mere preemption, so it first adds one goroutine. Only if that stalls too does each request get
+// its own, which costs 10% more CPU.
 func (b *readBatch) onSlow() {
 	if b.ended.CompareAndSwap(false, true) {
-		defer b.wave.End() // others are not to wait as well
+		defer b.wave.End() // avoid delaying other requests
 	}
 	rest := b.size - int(b.next.Load())
 	if rest > 0 && !b.help {

@@ -6,10 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/uring"
 )
 
-// writeBatcher sends answers of many connections with one system call. A goroutine that
-// has an answer adds it here and goes on with its work. Another goroutine, run, sends all
-// answers that are here as soon as it has sent the batch before. So batches grow with the
-// load, and a single answer waits only until run wakes up.
+// writeBatcher sends responses for many connections in one system call. Producers enqueue without
+// waiting, and run flushes continuously, so batches grow with load and a lone response waits only
+// for a wakeup.
 type writeBatcher struct {
 	ring *uring.Ring // used by run only
 	wake chan struct{}
@@ -19,16 +18,15 @@ type writeBatcher struct {
 	next *writeBatch // guarded by mu
 }
 
-// writeBatch holds answers, one behind the other in data.
+// writeBatch holds responses concatenated in data.
 type writeBatch struct {
 	writes []pendingWrite
 	data   []byte
 	ops    []uring.Op
 }
 
-// pendingWrite is one answer, which reaches to end in the batch's data. Whoever adds it
-// holds the connection's lock for writing, and run gives the lock up. So the connection
-// cannot be closed before its answer is sent.
+// pendingWrite is a response ending at offset end of the batch's data. The producer holds the
+// connection's write lock and run releases it, so the connection cannot close before the send.
 type pendingWrite struct {
 	to   *fastConn
 	end  int
@@ -36,9 +34,9 @@ type pendingWrite struct {
 }
 
 const (
-	// batchedWriteBytes is the longest answer that is copied to be sent with others.
+	// batchedWriteBytes is the largest response copied into a batch.
 	batchedWriteBytes = 16 << 10
-	// writeBatchBytesKept is how much memory a batch keeps for the next one.
+	// writeBatchBytesKept is the largest buffer retained between batches.
 	writeBatchBytesKept = 1 << 20
 )
 
@@ -48,10 +46,10 @@ func (w *writeBatcher) open() (err error) {
 	return err
 }
 
-// stop ends run. All answers were sent.
+// stop ends run. All responses must have been sent.
 func (w *writeBatcher) stop() { close(w.done) }
 
-// add sends a copy of out soon.
+// add enqueues a copy of out.
 func (w *writeBatcher) add(c *fastConn, out []byte, last bool) {
 	w.mu.Lock()
 	b := w.next
@@ -83,7 +81,7 @@ func (w *writeBatcher) run() {
 	}
 }
 
-// send sends all answers, and tells each connection how much of its answer was sent.
+// send writes the batch and passes each connection its unsent remainder.
 func (b *writeBatch) send(ring *uring.Ring) {
 	begin := 0
 	for _, w := range b.writes {

@@ -11,13 +11,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Values of the parameter from of a stream.
+// Values of the stream's from parameter.
 const (
 	fromNow       = "now"
 	fromBeginning = "beginning"
 )
 
-// listEvents is GET /v1/events.
+// listEvents handles GET /v1/events.
 func listEvents(x *exchange) error {
 	q := x.query()
 	q.unsupported("type")
@@ -41,14 +41,12 @@ func listEvents(x *exchange) error {
 	return x.answer(x.server.engine.Events(x.ctx, x.call, cursor, int(limit)))
 }
 
-// sendTestEvent is POST /v1/events/test.
+// sendTestEvent handles POST /v1/events/test.
 func sendTestEvent(x *exchange) error { return answered(x, x.server.engine.SendTestEvent) }
 
-// streamEvents is GET /v1/events/stream: events as they happen, as server-sent events. It begins
-// with the next event, unless the client asks for the beginning of the journal or sends a
-// cursor. A client that lost its connection sends the id of the last event as Last-Event-ID and
-// misses none. A browser also repeats the parameters of its first request, so the header takes
-// precedence.
+// streamEvents handles GET /v1/events/stream with server-sent events. It starts at the next event
+// unless given a cursor or from=beginning. Last-Event-ID resumes without gaps and takes precedence,
+// since reconnecting browsers repeat the original query.
 func streamEvents(x *exchange) error {
 	q := x.query()
 	q.unsupported("type")
@@ -69,7 +67,7 @@ func streamEvents(x *exchange) error {
 	}
 	start := ""
 	if cursor != "" {
-		// A wrong cursor is refused now: after the stream has begun there is no status.
+		// Validate the cursor early: the status cannot change once streaming starts.
 		if _, err := x.server.engine.Events(x.ctx, x.call, cursor, 1); err != nil {
 			return err
 		}
@@ -80,25 +78,25 @@ func streamEvents(x *exchange) error {
 		}
 		cursor, start = now, now
 	}
-	x.http.Response.Header.Set("X-Accel-Buffering", "no") // for nginx in front
+	x.http.Response.Header.Set("X-Accel-Buffering", "no") // disable nginx buffering
 	return x.startStream(x.server.streaming, x.server.limits.StreamLife, contentSSE,
 		func(st *stream, w *bufio.Writer) error { return st.follow(w, cursor, start, tests) })
 }
 
-// follow writes events until its context ends, which is the proper end, and a comment at each
-// heartbeat. start is a cursor that the client does not know yet: if it loses the connection
-// before the first event, it resumes there. tests: it wants test events, too.
+// follow writes events and heartbeats until the context is done, which is a clean end. start is
+// sent first so that the client can resume before any event. tests includes test events.
 func (st *stream) follow(w *bufio.Writer, cursor, start string, tests bool) error {
 	out := &eventWriter{out: progress{st, w}}
 	err := out.comment("connected")
 	if err == nil && start != "" {
 		err = out.position(start)
 	}
-	var beats sync.WaitGroup // and test events
-	if err == nil {          // otherwise the stream has ended already, which may be its proper end
+	var beats sync.WaitGroup // heartbeats and test events
+	if err == nil {          // otherwise the stream has ended, possibly cleanly
 		beats.Go(func() { out.beat(st.ctx, st.server.limits.Heartbeat) })
 		if tests {
-			beats.Go(func() { _ = st.server.engine.FollowTestEvents(st.ctx, st.call, out.event) }) // out keeps what went wrong
+			// out records the error
+			beats.Go(func() { _ = st.server.engine.FollowTestEvents(st.ctx, st.call, out.event) })
 		}
 		err = st.server.engine.FollowEvents(st.ctx, st.call, cursor, out.event)
 	}
@@ -111,7 +109,7 @@ func (st *stream) follow(w *bufio.Writer, cursor, start string, tests bool) erro
 	return err
 }
 
-// eventWriter writes whole events. Another goroutine writes the heartbeats.
+// eventWriter serializes concurrent writes of events and heartbeats.
 type eventWriter struct {
 	mu  sync.Mutex
 	out progress // guarded by mu
@@ -127,7 +125,7 @@ func (e *eventWriter) event(event wire.Event) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.buf = e.buf[:0]
-	if !event.Test { // which is no place to go on from: events before it may still be on their way
+	if !event.Test { // a test event is no resume point: earlier events may be in flight
 		e.buf = append(e.buf, "id: "...)
 		e.buf = append(e.buf, event.Cursor...)
 		e.buf = append(e.buf, '\n')
@@ -140,8 +138,8 @@ func (e *eventWriter) event(event wire.Event) error {
 	return e.sendLocked()
 }
 
-// position sends an id without data. The client then resumes there, and its program gets no
-// event (WHATWG HTML, section 9.2.6).
+// position sends an ID without data, which sets the resume point without dispatching an event
+// (WHATWG HTML, 9.2.6).
 func (e *eventWriter) position(cursor string) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()

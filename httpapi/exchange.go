@@ -15,8 +15,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// exchange is one request and its answer. It is pooled, and belongs to the handler's goroutine
-// until the handler returns. A handler that streams copies what the stream needs.
+// exchange holds the state of one request. It is pooled and owned by the handler's goroutine until
+// the handler returns, so streams must copy what they need.
 type exchange struct {
 	server  *Server
 	route   *route
@@ -24,37 +24,37 @@ type exchange struct {
 	ctx     context.Context // assign with setContext
 	span    tracing.Request // nil unless the request is traced
 	call    engine.Call
-	deputy  *engine.Caller // whose rights a command from a queue has; nil for a request
-	shopper engine.Shopper // who asks with a public key
+	deputy  *engine.Caller // caller of a synthetic request; otherwise nil
+	shopper engine.Shopper // set for public-key requests
 
-	fast       *fastConn   // nil: fasthttp waits for the answer
-	fastBody   []byte      // the body in the fast path's buffer, until the handler returns
+	fast       *fastConn   // nil when served by fasthttp
+	fastBody   []byte      // aliases the fast-path buffer; valid until the handler returns
 	bodyBuffer []byte      // holds the body of a redemption; reused by the next exchange
-	pair       *redeemPair // of a redemption, until it is answered
+	pair       *redeemPair // held until a redemption's response is written
 
 	body          []byte // a copy; may be kept and aliased (H1)
-	received      int    // bytes of it, also of an upload
-	bodyDone      bool   // it was read to its end
-	reserved      int64  // of Server.bodyBytes
-	memory        int64  // of Server.memory
-	sent          int    // bytes of an answer that fasthttp reads from a stream
+	received      int    // body or upload bytes read
+	bodyDone      bool   // the body was fully read
+	reserved      int64  // share of Server.bodyBytes
+	memory        int64  // share of Server.memory
+	sent          int    // length of a streamed response
 	counted       bool   // in Server.serving
 	shared        bool   // in Server.shares
-	places        int64  // that requests have, if half of them are taken
+	places        int64  // concurrency limit, set once half is in use
 	placesLeft    int64
-	refused       bool   // a public key's code, in an answer that is no error
+	refused       bool   // a public-key request was declined in a non-error response
 	hidden        hides  // what who asks does not see
 	minimal       bool   // Prefer: return=minimal
-	asked         *query // what a handler has read of the query string
-	reachedEngine bool   // the engine has the redemption, and counts its outcome
-	fileName      string // as a form calls its file
-	campaignPart  []byte // of a form, beside its file
-	code          string // the {code} of the path, once a handler has read it; for the log
+	asked         *query // tracks the query parameters the handler read
+	reachedEngine bool   // the engine counts the redemption's outcome
+	fileName      string // multipart file name
+	campaignPart  []byte // multipart campaign field
+	code          string // {code} path parameter once read, for logging
 	started       time.Time
-	key           string // of the error that was answered
+	key           string // error key of the response
 }
 
-// serve returns the handler of a route with the steps that every request has.
+// serve wraps a route's handler in the request pipeline.
 func (s *Server) serve(r *route) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		x := s.begin(r, ctx)
@@ -87,11 +87,11 @@ func (s *Server) end(x *exchange) {
 	s.exchanges.Put(x)
 }
 
-// run takes a request through its steps. Their order is promised: first who asks and
-// whether they may, then what they ask (H3, P6).
+// run executes the request pipeline. Authentication and authorization must precede reading the
+// input (H3, P6).
 func (x *exchange) run() (err error) {
 	defer x.recoverPanic(&err)
-	if x.server.leaving.Load() == leavingDrains { // and the engine may be closed
+	if x.server.leaving.Load() == leavingDrains { // the engine may be closed
 		return refuse(wire.KeyDraining, "")
 	}
 	if err := x.isDue(); err != nil {
@@ -113,7 +113,7 @@ func (x *exchange) run() (err error) {
 	return x.serveBounded()
 }
 
-// recoverPanic turns a panic into an error (H5). The handler's work may be done or not.
+// recoverPanic converts a panic to an error with unknown outcome (H5).
 func (x *exchange) recoverPanic(err *error) {
 	if cause := recover(); cause != nil {
 		*err = x.server.recovered(x.call.RequestID, x.route.name, cause)
@@ -121,15 +121,14 @@ func (x *exchange) recoverPanic(err *error) {
 	}
 }
 
-// setCommonHeaders sets the headers that every answer has (H2).
+// setCommonHeaders sets the headers required by H2.
 func setCommonHeaders(h *fasthttp.ResponseHeader, requestID string) {
 	h.Set(headerRequestID, requestID)
 	h.Set(fasthttp.HeaderCacheControl, "no-store")
 }
 
-// serveBounded calls the route's handler, or refuses a request beyond the concurrency limit
-// before the engine sees it (P10). A slow client does not count while it sends: its body has
-// arrived by now, and uploads, which their handlers read, have a bound of their own.
+// serveBounded calls the handler under the concurrency limit (P10). The body has already arrived,
+// so slow senders hold no slot. Uploads have a separate limit.
 func (x *exchange) serveBounded() error {
 	if x.route.body.upload() {
 		return x.handleOrAsk()
@@ -150,7 +149,7 @@ func (x *exchange) headers() error {
 	if x.route.keyed() {
 		all := h.PeekAll("Idempotency-Key")
 		for _, key := range all {
-			if !bytes.Equal(key, all[0]) { // which of them says whether this is a retry?
+			if !bytes.Equal(key, all[0]) { // ambiguous
 				return refuseField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key", "Idempotency-Key was sent twice with different values")
 			}
 		}
@@ -186,7 +185,6 @@ func (x *exchange) headers() error {
 	return nil
 }
 
-// fail answers with an error.
 func (x *exchange) fail(err error) {
 	e, known := toWireError(err)
 	if !known {
@@ -209,7 +207,7 @@ func (x *exchange) fail(err error) {
 	x.server.answerError(x.http, &e)
 }
 
-// recovered logs a panic and returns the error to answer with.
+// recovered logs a panic and returns the error for the response.
 func (s *Server) recovered(requestID, route string, cause any) error {
 	s.metrics.panics.Inc()
 	s.log.Error("panic", "request_id", requestID, "route", route,
@@ -217,7 +215,8 @@ func (s *Server) recovered(requestID, route string, cause any) error {
 	return refuse(wire.KeyInternalError, "")
 }
 
-// finish counts and logs the request, releases what it has used, and returns the time.
+// finish finalizes the response, releases resources, records metrics and logs. It returns the
+// current time.
 func (x *exchange) finish() time.Time {
 	if x.hidden != (hides{}) {
 		x.hide()
@@ -248,8 +247,8 @@ func (x *exchange) finish() time.Time {
 	return now
 }
 
-// logAccess logs failures of the server and slow requests, and at level debug all requests. A
-// line for each redemption would cost more than the redemption.
+// logAccess logs server errors and slow requests, and the rest at debug level, since a log line
+// costs more than a redemption.
 func (x *exchange) logAccess(status int, took time.Duration) {
 	level := slog.LevelDebug
 	switch {
@@ -288,9 +287,8 @@ func (x *exchange) logAccess(status int, took time.Duration) {
 	x.server.log.LogAttrs(x.ctx, level, "request", attrs...)
 }
 
-// due reports whether a line about the request is written now, and how many like it were
-// left out. When the whole server lacks something, one line a minute says so, not one for
-// each request.
+// due rate-limits logging of server-wide failures to one line a minute. It also returns the number
+// suppressed.
 func (x *exchange) due(status int) (left uint64, due bool) {
 	if status < 500 || x.key == wire.KeyInternalError {
 		return 0, true
@@ -298,8 +296,8 @@ func (x *exchange) due(status int) (left uint64, due bool) {
 	return x.server.logLimit.Due(x.key, x.started)
 }
 
-// lastFour returns what a log may show of a code (H7): enough to recognise a known code, too
-// little to redeem it. A short code is not shown at all.
+// lastFour masks a code so that it can be recognized but not redeemed (H7). Short codes are masked
+// entirely.
 func lastFour(code string) string {
 	const hidden = 4
 	runes := []rune(code)
@@ -309,5 +307,4 @@ func lastFour(code string) string {
 	return "…" + string(runes[len(runes)-shownChars:])
 }
 
-// shownChars is how much of a code is shown.
 const shownChars = 4

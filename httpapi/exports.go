@@ -11,10 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// createExport is POST /v1/exports.
+// createExport handles POST /v1/exports.
 func createExport(x *exchange) error { return answered(x, x.server.engine.CreateExport) }
 
-// exportTransactions is POST /v1/vouchers/{code}/transactions/export.
+// exportTransactions handles POST /v1/vouchers/{code}/transactions/export.
 func exportTransactions(x *exchange) error {
 	code, err := x.codeParam()
 	if err != nil {
@@ -23,7 +23,7 @@ func exportTransactions(x *exchange) error {
 	return exportLedger(x, code, "")
 }
 
-// exportOrders is POST /v1/orders/export.
+// exportOrders handles POST /v1/orders/export.
 func exportOrders(x *exchange) error {
 	req, err := decode[wire.ExportCreate](x)
 	if err != nil {
@@ -33,7 +33,7 @@ func exportOrders(x *exchange) error {
 	return x.answer(x.server.engine.CreateExport(x.ctx, x.call, req))
 }
 
-// exportCampaignTransactions is POST /v1/campaigns/{campaignId}/transactions/export.
+// exportCampaignTransactions handles POST /v1/campaigns/{campaignId}/transactions/export.
 func exportCampaignTransactions(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -50,7 +50,7 @@ func exportLedger(x *exchange, code, campaign string) error {
 	return x.answer(x.server.engine.ExportTransactions(x.ctx, x.call, code, campaign, req))
 }
 
-// locate completes the address of a file. Programs load result.url as it is, so it has the name under which they called.
+// locate makes result.url absolute, since clients fetch it verbatim.
 func (x *exchange) locate(out *wire.Export) {
 	if out.Result != nil {
 		out.Result.URL = x.origin() + out.Result.URL
@@ -66,7 +66,7 @@ func (x *exchange) origin() string {
 	return scheme + "://" + string(x.http.Host())
 }
 
-// listExports is GET /v1/exports.
+// listExports handles GET /v1/exports.
 func listExports(x *exchange) error {
 	q := x.query()
 	page := q.page("status")
@@ -83,7 +83,8 @@ func listExports(x *exchange) error {
 	return x.json(list)
 }
 
-// getExport is GET /v1/exports/{exportId}. With the token of result.url it is the file itself.
+// getExport handles GET /v1/exports/{exportId}. Given the token from result.url, it serves the
+// file.
 func getExport(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -100,14 +101,12 @@ func getExport(x *exchange) error {
 	return x.answer(x.server.engine.Export(x.ctx, x.call, id))
 }
 
-// deleteExport is DELETE /v1/exports/{exportId}.
+// deleteExport handles DELETE /v1/exports/{exportId}.
 func deleteExport(x *exchange) error { return deleteOne(x, x.server.engine.DeleteExport) }
 
-// contentLines is the type of a file with one JSON object a line.
 const contentLines = "application/x-ndjson"
 
-// downloadExport answers with the file, or with the part of it that Range asks for: a download
-// that broke off goes on where it was.
+// downloadExport serves the file, honoring Range so that downloads can resume.
 func downloadExport(x *exchange, id string) error {
 	file, err := x.server.engine.ExportFile(x.ctx, x.call, id)
 	if err != nil {
@@ -118,7 +117,8 @@ func downloadExport(x *exchange, id string) error {
 		return err
 	}
 	size := file.Size()
-	if file.Format != wire.ExportLines && x.query().text("for") == "spreadsheet" { // which has more bytes than the file
+	// escaping changes offsets, so Range is unsupported
+	if file.Format != wire.ExportLines && x.query().text("for") == "spreadsheet" {
 		x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="`+id+`.csv"`)
 		return x.startStream(x.server.base, exportLifeMax, contentCSV, func(st *stream, w *bufio.Writer) error {
 			return file.Write(st.ctx, st.call, sheet(&progress{st, w}), 0, size)
@@ -148,14 +148,14 @@ func downloadExport(x *exchange, id string) error {
 	})
 }
 
-// byteRange reads a Range header with one range. Another one is ignored, as RFC 9110 allows: the
-// answer is the whole file.
+// byteRange parses a single-range Range header. Anything else selects the whole file, as RFC 9110
+// allows.
 func byteRange(header string, size int64) (first, length int64, ranged bool) {
 	from, to, ok := strings.Cut(strings.TrimPrefix(header, "bytes="), "-")
 	if !ok || !strings.HasPrefix(header, "bytes=") {
 		return 0, size, false
 	}
-	if from == "" { // the last bytes
+	if from == "" { // suffix range
 		n, err := strconv.ParseInt(to, 10, 64)
 		if err != nil || n <= 0 {
 			return 0, size, false
@@ -171,7 +171,7 @@ func byteRange(header string, size int64) (first, length int64, ranged bool) {
 	switch last = min(last, size-1); {
 	case err != nil || first < 0:
 		return 0, size, false
-	case first >= size: // a download that had everything
+	case first >= size: // already fully downloaded
 		return first, 0, true
 	case first > last:
 		return 0, size, false

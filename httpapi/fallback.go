@@ -6,22 +6,21 @@ import (
 	"time"
 )
 
-// untilClosed is the length of what fasthttp gets when it keeps the connection to its end.
+// untilClosed is the length that hands the rest of a connection to fasthttp.
 const untilClosed = -1
 
-// fallbackConn is a connection as fasthttp sees it when the fast path cannot serve a
-// request: fasthttp gets that one request, or everything that is still to come.
+// fallbackConn exposes one request, or the rest of a connection, to fasthttp when the fast path
+// cannot serve it.
 type fallbackConn struct {
 	*timedConn
-	received []byte // what the fast path has read already
-	left     int64  // bytes of the request; untilClosed: it has no end
-	err      error  // follows what was received, if not nil
-	returned bool   // fasthttp has asked for the next request
-	last     bool   // the connection has served enough requests
+	received []byte // bytes the fast path already read
+	left     int64  // remaining request bytes, or untilClosed
+	err      error  // if non-nil, returned after received
+	returned bool   // fasthttp tried to read the next request
+	last     bool   // requestsPerConnMax was reached
 }
 
-// Read gives fasthttp its request, and then the end of input. fasthttp never gets a byte
-// behind the request, so the fast path can continue after it.
+// Read returns EOF at the end of the request, so the fast path can resume there.
 func (f *fallbackConn) Read(p []byte) (n int, err error) {
 	if f.left == 0 {
 		f.returned = true
@@ -53,18 +52,18 @@ func (f *fallbackConn) Close() error {
 	return f.timedConn.Close()
 }
 
-// detach keeps the connection from the fast path. The caller has to close it.
+// detach prevents a return to the fast path. The caller must close the connection.
 func (f *fallbackConn) detach() { f.left = untilClosed }
 
-// isLastRequest reports whether c is to end with the answer that it gets now. fasthttp sees
-// one request at a time, so it cannot count them.
+// isLastRequest reports whether c closes after this response. fasthttp sees requests singly and
+// cannot count them.
 func isLastRequest(c net.Conn) bool {
 	f, ok := c.(*fallbackConn)
 	return ok && f.last
 }
 
-// fallBack has fasthttp serve the request that received begins with. It returns whether the
-// fast path continues with the connection. No answer is due when it is called.
+// fallBack passes the buffered request to fasthttp and reports whether the fast path resumes. No
+// response may be pending.
 func (c *fastConn) fallBack() bool {
 	c.served++
 	c.fastInRow = 0
@@ -73,12 +72,12 @@ func (c *fastConn) fallBack() bool {
 	if f.left >= 0 && f.left < int64(len(f.received)) {
 		f.received, rest = f.received[:f.left], f.received[f.left:]
 	}
-	_ = c.server.http.ServeConn(f) // an error was answered, or the connection is gone
+	_ = c.server.http.ServeConn(f) // already reported to the client, or the connection is gone
 	if f.left == untilClosed || !f.returned {
-		return false // it is closed, or whoever has detached it will close it
+		return false // closed or detached
 	}
 	c.received, c.readError = rest, nil
-	_ = c.SetWriteDeadline(time.Time{}) // fasthttp has set one, which would end the next answer
+	_ = c.SetWriteDeadline(time.Time{}) // clear fasthttp's deadline for the next response
 	c.waitUntil(time.Now().Add(c.server.limits.IdleTimeout))
 	return true
 }

@@ -9,70 +9,66 @@ import (
 	"time"
 )
 
-// The fast path serves the requests that checkouts send without a goroutine that waits.
+// The fast path serves checkout requests without parking a goroutine on each.
 //
-// A goroutine that waits for the disk keeps a deep stack, a parsed header and two buffers.
-// With hundreds of them every step of a request begins in a cold cache, which at the
-// highest load costs more than the step itself. So the fast path reads and decodes a
-// request in memory that another request has just used, and gives the redemption to the
-// engine. The goroutine that brings the result writes the answer.
+// A goroutine waiting for the disk pins a deep stack, a parsed header and two buffers. With
+// hundreds of them, cache misses dominate. The fast path instead decodes into recently used memory
+// and submits asynchronously; the goroutine that delivers the result writes the response.
 //
-// It serves plain requests only: a POST to one of fastRoutes, complete, small, with a
-// Content-Length. fasthttp serves everything else from the same bytes (fallback.go), one
-// request at a time where its end is known. Both use the same parser of headers, the same
-// handlers and the same limits.
+// It handles only small, complete POSTs to fastRoutes with a Content-Length. The rest goes to
+// fasthttp (fallback.go), one request at a time if the length is known. Both share the header
+// parser, handlers and limits.
 
-// fastConn is a connection that the fast path reads. One goroutine at a time reads it, its
-// reader. Any goroutine may write the answer, one at a time.
+// fastConn is a fast-path connection. It has one reader goroutine at a time. Any goroutine may
+// write, one at a time.
 type fastConn struct {
 	*timedConn
 	server    *Server
 	fd        int // for the event loop
 	raw       syscall.RawConn
 	onRead    func(fd uintptr) bool // the method readable, bound once
-	loop      *eventLoop            // nil: there is none
+	loop      *eventLoop            // may be nil
 	loopState atomic.Uint32
 
 	// Only the reader uses these.
 	received   []byte // bytes that were read and are not served yet
-	pieces     int    // how often received was parsed and found to be half a request
+	pieces     int    // parses that found received incomplete
 	forOther   int64  // how many bytes fallBack gives to fasthttp
 	exit       exit
 	readError  error
 	served     int   // requests
-	fastInRow  int   // requests for the fast path, one after the other
+	fastInRow  int   // consecutive fast-path requests
 	noLoop     bool  // the event loop could not take it
 	lastRead   int64 // eventLoops.reads at the last read
 	lastReadAt time.Time
-	readToEnd  bool // the end of input may follow what is read next
+	readToEnd  bool // EOF may follow the next read
 
 	answerState atomic.Uint32
 	closing     atomic.Bool   // nothing more is served, see closeSoon
-	answered    chan struct{} // one place; tells a reader that has asked for it
+	answered    chan struct{} // capacity 1; wakes a waiting reader
 	answer      answerWriter
 }
 
-// exit says why the reader left the poll.
+// exit is the reason the reader stopped polling.
 type exit uint8
 
 const (
-	exitNone     exit = iota // it has not, or only to begin again
+	exitNone     exit = iota // keep polling
 	exitClose                // the connection has ended, or must end
-	exitAwait                // there is more to read, but an answer is due first
-	exitFallBack             // fasthttp has to serve what was read
-	exitJoinLoop             // the event loop may read from now on
+	exitAwait                // wait for the pending response before reading on
+	exitFallBack             // hand over to fasthttp
+	exitJoinLoop             // hand over to the event loop
 	exitPanicked             // a request panicked
 )
 
-// States of a connection's answer. At most one request of a connection is served at a time.
+// Response states. A connection has at most one request in flight.
 const (
-	answerNone    = iota // no answer is due
-	answerDue            // a request is being served
-	answerAwaited        // and the reader waits for its answer
+	answerNone    = iota
+	answerDue     // a request is being served
+	answerAwaited // pending, and the reader is waiting
 )
 
-// newFastConn makes a connection ready for the fast path. It returns nil if the fast path
-// cannot read the connection.
+// newFastConn returns nil if the fast path cannot read conn.
 func (s *Server) newFastConn(conn *timedConn) *fastConn {
 	raw, err := conn.TCPConn.SyscallConn()
 	if err != nil || !canPoll {
@@ -129,9 +125,9 @@ func (c *fastConn) serve() (ended bool) {
 // whether the reader continues.
 func (c *fastConn) closeOrFallBack() bool {
 	if c.exit == exitClose && len(c.received) > 0 {
-		c.exit, c.forOther = exitFallBack, untilClosed // fasthttp answers half a request with an error
+		c.exit, c.forOther = exitFallBack, untilClosed // fasthttp rejects the partial request
 	}
-	c.awaitAnswer() // answers are sent in the order of their requests
+	c.awaitAnswer() // preserve response order
 	if c.exit == exitClose || c.closing.Load() {
 		_ = c.Close() // everything was written, or could not be
 		return false
@@ -139,11 +135,11 @@ func (c *fastConn) closeOrFallBack() bool {
 	return c.fallBack() // if not, fasthttp has closed it, or another goroutine will
 }
 
-// waitUntil limits how long the reader waits; the zero time is for ever. Setting a deadline
-// fails only on a closed connection, and reading reports that too.
+// waitUntil sets the read deadline. That fails only on a closed connection, which the next read
+// reports.
 func (c *fastConn) waitUntil(t time.Time) { _ = c.SetReadDeadline(t) }
 
-// awaitAnswer returns when no answer is due and none is being written.
+// awaitAnswer blocks until no response is pending or being written.
 func (c *fastConn) awaitAnswer() {
 	if c.answerState.CompareAndSwap(answerDue, answerAwaited) {
 		<-c.answered
@@ -152,16 +148,12 @@ func (c *fastConn) awaitAnswer() {
 	defer c.answer.mu.Unlock()
 }
 
-// readable is called when there may be something to read. It returns false to be called
-// again when there is more.
+// readable is the poll callback. It returns false to wait for more data.
 //
-// The poll reports edges. A read that got less than it had room for has emptied the socket,
-// and whatever arrives later is a new edge, see epoll(7). There is one exception: if the end
-// of input arrives together with a request, both are the same edge. So readable reads until
-// nothing is left in three cases: for the first request of a connection, which may be its
-// only one, after the event loop, and when the server stops. A client that closes its side
-// with a later request gets its answer, and its connection is closed after IdleTimeout.
-// If the buffer is full, readable begins again with the rest.
+// Polling is edge-triggered: a short read drains the socket, and later data raises a new edge (see
+// epoll(7)). But EOF can share an edge with a request, so it reads until EAGAIN for a connection's
+// first request, after leaving the event loop, and during shutdown. A client that half-closes with
+// a later request gets its response and is closed after IdleTimeout.
 func (c *fastConn) readable(fd uintptr) bool {
 	buf := c.server.getBuffer()
 	defer c.server.putBuffer(buf)
@@ -199,8 +191,8 @@ func (c *fastConn) mayJoinLoop() bool {
 	return busy && c.fastInRow >= loops.joinAfter && len(c.received) == 0
 }
 
-// fill reads behind the first n bytes of the buffer, and returns how many there are then.
-// io.EOF comes after the last bytes. It is looked for only if toEnd is set.
+// fill reads into the buffer at offset n and returns the new length. It continues after a short
+// read, to detect io.EOF, only if toEnd is set.
 func (b *requestBuffer) fill(fd uintptr, n int, toEnd bool) (int, error) {
 	for n < len(b.in) {
 		got, err := readFD(fd, b.in[n:])
@@ -227,7 +219,7 @@ func (b *requestBuffer) fill(fd uintptr, n int, toEnd bool) (int, error) {
 func (c *fastConn) serveReceived(buf *requestBuffer, n int) bool {
 	if n > 0 && c.served == 0 && buf.in[0] == beginOfTLS {
 		c.received, c.forOther, c.readError = append(c.received[:0], buf.in[:n]...), untilClosed, io.EOF
-		c.exit = exitFallBack // more of it would make no request: the answer need not wait
+		c.exit = exitFallBack // not HTTP; reject without waiting for more
 		return true
 	}
 	for n > 0 {
@@ -252,8 +244,8 @@ func (c *fastConn) serveReceived(buf *requestBuffer, n int) bool {
 	return c.closing.Load()
 }
 
-// mustPause reports whether the reader has to leave the poll before it takes another
-// request, because an answer is due or the connection is closing.
+// mustPause reports whether the reader must stop polling because a response is pending or c is
+// closing.
 func (c *fastConn) mustPause() bool {
 	if c.answerState.CompareAndSwap(answerDue, answerAwaited) {
 		c.exit = exitAwait
@@ -262,14 +254,13 @@ func (c *fastConn) mustPause() bool {
 	return c.closing.Load()
 }
 
-// beginOfTLS is the first byte of a client that expects TLS.
+// beginOfTLS is the first byte of a TLS handshake.
 const beginOfTLS = 0x16
 
-// piecesMax is in how many pieces a request may arrive before fasthttp collects it. The
-// fast path parses the header again with each piece.
+// piecesMax limits fragments per request before falling back, since each one reparses the header.
 const piecesMax = 4
 
-// keepPartial keeps half a request. A request has ReadTimeout from its first byte on.
+// keepPartial buffers a partial request. ReadTimeout runs from its first byte.
 func (c *fastConn) keepPartial(half []byte) {
 	if c.pieces == 0 {
 		c.waitUntil(time.Now().Add(c.server.limits.ReadTimeout))
@@ -281,13 +272,13 @@ func (c *fastConn) keepPartial(half []byte) {
 // recoverReader closes the connection of a reader that panicked.
 func (c *fastConn) recoverReader() {
 	if cause := recover(); cause != nil {
-		_ = c.server.recovered("", "fastpath", cause) // there is nobody to tell
+		_ = c.server.recovered("", "fastpath", cause) // logged; no response is possible
 		c.abort()
 	}
 }
 
-// abort closes the connection although an answer may be due, which is then dropped. An
-// answer that is being written holds the lock, at most until WriteTimeout.
+// abort closes the connection and drops any pending response. A write in progress delays it by at
+// most WriteTimeout.
 func (c *fastConn) abort() {
 	go func() {
 		c.answer.mu.Lock()

@@ -9,12 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// errPending is what a handler returns when the engine will bring the result later. It is
-// no error: from then on the exchange belongs to the goroutine that calls Answered.
+// errPending signals an asynchronous result. Ownership of the exchange passes to the goroutine that
+// calls Answered.
 var errPending = errors.New("the result is pending")
 
-// serveRequest serves the request in the buffer. Its answer is sent when serveRequest
-// returns, or later.
+// serveRequest serves the buffered request. The response may be sent after it returns.
 func (c *fastConn) serveRequest(buf *requestBuffer, f *frame) {
 	c.served++
 	c.fastInRow++
@@ -33,8 +32,7 @@ func (c *fastConn) serveRequest(buf *requestBuffer, f *frame) {
 	c.finish(buf, x)
 }
 
-// Answered implements engine.Answered: it is the second half of an exchange whose handler
-// returned errPending.
+// Answered implements engine.Answered, completing an exchange that returned errPending.
 func (x *exchange) Answered(err error) {
 	c, s := x.fast, x.server
 	defer c.recoverAnswer()
@@ -48,7 +46,7 @@ func (x *exchange) Answered(err error) {
 	s.putBuffer(buf)
 }
 
-// BorrowsResponse tells the engine that Answered keeps no part of the response.
+// BorrowsResponse declares that Answered does not retain the response.
 func (*exchange) BorrowsResponse() {}
 
 // runPending is the part of run that follows the engine's result.
@@ -61,8 +59,8 @@ func (x *exchange) runPending(result error) (err error) {
 	return x.redeemed(result)
 }
 
-// finish ends the exchange and sends its answer. It does not block: the goroutine may have
-// the answers of other clients to bring.
+// finish completes x and sends its response. It must not block: the goroutine also delivers other
+// clients' results.
 func (c *fastConn) finish(buf *requestBuffer, x *exchange) {
 	if c.served >= requestsPerConnMax {
 		buf.ctx.SetConnectionClose()
@@ -71,7 +69,7 @@ func (c *fastConn) finish(buf *requestBuffer, x *exchange) {
 	last := buf.ctx.Response.ConnectionClose()
 	c.server.end(x)
 	buf.encode()
-	if !c.answer.mu.TryLock() { // the client is slow to read the answer before
+	if !c.answer.mu.TryLock() { // the previous response is still being written
 		out := append([]byte(nil), buf.out...)
 		go func() {
 			c.answer.mu.Lock()
@@ -82,12 +80,11 @@ func (c *fastConn) finish(buf *requestBuffer, x *exchange) {
 	c.send(buf.out, idle, last)
 }
 
-// send sends the answer that is due. The caller holds the lock; it is released when the
-// answer is written.
+// send writes the pending response. The caller holds the write lock, which is released when the
+// write completes.
 //
-// The reader may continue before that. A client that has its answer sends the next request
-// at once, and should not have to wait until the reader wakes up. Whatever the reader writes
-// comes after this answer.
+// The reader may resume earlier, so the next request does not wait for a wakeup. The lock keeps
+// responses in order.
 func (c *fastConn) send(out []byte, idle time.Time, last bool) {
 	c.waitUntil(idle)
 	if last {
@@ -108,8 +105,8 @@ func (c *fastConn) send(out []byte, idle time.Time, last bool) {
 	}
 }
 
-// afterWrite continues when the socket has taken the answer or a part of it; rest is what
-// it has not taken. The caller holds the lock; it is released when the answer is written.
+// afterWrite handles a write that left rest unsent. The caller holds the write lock, which is
+// released when the write completes.
 func (c *fastConn) afterWrite(rest []byte, err error, last bool) {
 	if err == nil && len(rest) > 0 {
 		go c.writeRest(append([]byte(nil), rest...), last)
@@ -121,18 +118,17 @@ func (c *fastConn) afterWrite(rest []byte, err error, last bool) {
 	c.answer.mu.Unlock()
 }
 
-// closeSoon ends the connection: nothing more is served, and the reader wakes up and closes
-// it. The goroutine that answers must not close it, because closing waits until nobody reads,
-// and that goroutine may be the reader itself, or the reader may be busy with a request.
+// closeSoon stops serving and wakes the reader to close the connection. Close blocks until reading
+// stops, so the responding goroutine, which may be the reader, must not call it.
 func (c *fastConn) closeSoon() {
 	c.closing.Store(true)
 	closeRead(c.timedConn)
 }
 
-// answerWriter writes the answers of a connection, one at a time.
+// answerWriter serializes a connection's writes.
 type answerWriter struct {
 	mu      sync.Mutex
-	closed  bool // guarded by mu, like those below
+	closed  bool // mu guards this and the fields below
 	out     []byte
 	err     error
 	onWrite func(fd uintptr) bool // the method write, bound once
@@ -145,8 +141,7 @@ func (a *answerWriter) write(fd uintptr) bool {
 	return true
 }
 
-// fatalSocketError returns err if the socket will take nothing more. A socket that is only
-// full, or a call that was interrupted, is no error.
+// fatalSocketError filters out EAGAIN and EINTR.
 func fatalSocketError(err error) error {
 	if errors.Is(err, syscall.EAGAIN) || errors.Is(err, syscall.EINTR) {
 		return nil
@@ -154,8 +149,7 @@ func fatalSocketError(err error) error {
 	return err
 }
 
-// write writes as much as the connection takes at once, and returns the rest. The caller
-// holds the lock.
+// write writes without blocking and returns the unsent bytes. The caller holds the write lock.
 func (c *fastConn) write(b []byte) (rest []byte, err error) {
 	a := &c.answer
 	a.out, a.err = b, nil
@@ -164,8 +158,7 @@ func (c *fastConn) write(b []byte) (rest []byte, err error) {
 	return rest, errors.Join(err, a.err)
 }
 
-// writeRest writes the rest of an answer to a client that is slow to read it, and releases
-// the lock.
+// writeRest finishes writing to a slow client and releases the write lock.
 func (c *fastConn) writeRest(b []byte, last bool) {
 	defer c.answer.mu.Unlock()
 	_ = c.SetWriteDeadline(time.Now().Add(c.server.limits.WriteTimeout)) // fails if it is closed
@@ -177,11 +170,11 @@ func (c *fastConn) writeRest(b []byte, last bool) {
 	_ = c.SetWriteDeadline(time.Time{})
 }
 
-// recoverAnswer closes a connection whose answer could not be written: the client does not
-// know the outcome (H5).
+// recoverAnswer closes the connection after a panic while responding, leaving the outcome unknown
+// to the client (H5).
 func (c *fastConn) recoverAnswer() {
 	if cause := recover(); cause != nil {
-		_ = c.server.recovered("", "fastpath", cause) // there is nobody to tell
+		_ = c.server.recovered("", "fastpath", cause) // logged; no response is possible
 		c.closeSoon()
 		if c.answerState.Swap(answerNone) == answerAwaited {
 			c.answered <- struct{}{}

@@ -8,19 +8,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// isFilter reports a parameter that belongs to the filters of a list, in either documented
-// spelling: filters[field][conditions][$is][0] and [filters][field][conditions][$is].
+// isFilter matches list filter parameters in both documented forms:
+// filters[field][conditions][$is][0] and [filters][field][conditions][$is].
 func isFilter(name string) bool {
 	return strings.HasPrefix(name, "filters") || strings.HasPrefix(name, "[filters]") || strings.HasPrefix(name, "updated_at[")
 }
 
-// filterField has the conditions on one field, as a body would have them.
 type filterField struct {
 	Conditions map[string][]string `json:"conditions"`
 }
 
-// filters reads the filters of a query as the objects that a body would have. The engine says
-// what is wrong with them.
+// filters converts query filters to their JSON form, which the engine validates.
 func (q *query) filters(p *engine.Page) {
 	if !q.unread {
 		return
@@ -28,7 +26,7 @@ func (q *query) filters(p *engine.Page) {
 	q.err, q.unread = nil, false
 	updated := filterField{map[string][]string{}}
 	if after := q.instant("updated_at[after]"); after != 0 {
-		updated.Conditions["$after"] = []string{(after - 1).String()} // that instant, too
+		updated.Conditions["$after"] = []string{(after - 1).String()} // inclusive
 	}
 	if before := q.instant("updated_at[before]"); before != 0 {
 		updated.Conditions["$before"] = []string{before.String()}
@@ -62,7 +60,6 @@ func (q *query) addFilter(p *engine.Page, object map[string]any) {
 	p.AddFilter(string(text))
 }
 
-// addCondition adds what one parameter says.
 func (q *query) addCondition(object map[string]any, name, value string) {
 	parts := filterPath(name)
 	switch {

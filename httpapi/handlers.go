@@ -7,10 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Most handlers are one line out of the functions below: they read what the path, the query and the body say,
-// ask one method of the engine, and answer with what it returns.
+// Generic handler helpers: each parses the request, calls one engine method and writes the result.
 
-// answered answers with what a method of the engine makes of the body.
+// answered decodes the body, calls the engine and writes the result.
 func answered[Q, T any](x *exchange, ask func(context.Context, engine.Call, *Q) (*T, error)) error {
 	req, err := decode[Q](x)
 	if err != nil {
@@ -19,7 +18,7 @@ func answered[Q, T any](x *exchange, ask func(context.Context, engine.Call, *Q) 
 	return x.answer(ask(x.ctx, x.call, req))
 }
 
-// named returns what the path names: a code, or the id of something else; "" where it names nothing.
+// named returns the code or ID in the path, or "".
 func (x *exchange) named() (string, error) {
 	if x.route.idName == "" {
 		return x.codeParam()
@@ -27,7 +26,6 @@ func (x *exchange) named() (string, error) {
 	return x.idParam()
 }
 
-// readOne answers with what the engine says of the object that the path names.
 func readOne[T any](x *exchange, read func(context.Context, engine.Call, string) (*T, error)) error {
 	id, err := x.named()
 	if err != nil {
@@ -36,8 +34,7 @@ func readOne[T any](x *exchange, read func(context.Context, engine.Call, string)
 	return x.answer(read(x.ctx, x.call, id))
 }
 
-// putOne changes the object that the path names. Where it names none, the body says which, or
-// makes a new one.
+// putOne updates the object in the path, or upserts from the body if the path has no ID.
 func putOne[Q, T any](x *exchange, put func(context.Context, engine.Call, string, *Q) (*T, error)) error {
 	id, err := x.named()
 	if err != nil {
@@ -54,8 +51,8 @@ func deleteOne(x *exchange, remove func(context.Context, engine.Call, string) er
 	return x.done(remove(x.ctx, x.call, id))
 }
 
-// readWithin, putWithin and deleteWithin are the same for an object below the one that the path names
-// first. param has the id of the lower one.
+// readWithin, putWithin and deleteWithin handle nested resources. param names the child's ID
+// parameter.
 func readWithin[T any](x *exchange, param string, read func(ctx context.Context, c engine.Call, within, id string) (*T, error)) error {
 	id, err := x.pathParam(param)
 	if err != nil {
@@ -82,7 +79,7 @@ func deleteWithin(x *exchange, param string, remove func(ctx context.Context, c 
 	return deleteOne(x, func(ctx context.Context, c engine.Call, within string) error { return remove(ctx, c, within, id) })
 }
 
-// found answers with what the engine finds for a query, if all of it could be read.
+// found runs a query, unless parsing it failed, and writes the result.
 func found[F, T any](x *exchange, q *query, find F, ask func(context.Context, engine.Call, F) (*T, error)) error {
 	if q.err != nil {
 		return q.err
@@ -90,7 +87,6 @@ func found[F, T any](x *exchange, q *query, find F, ask func(context.Context, en
 	return x.answer(ask(x.ctx, x.call, find))
 }
 
-// foundWithin is found for what belongs to the object that the path names.
 func foundWithin[F, T any](x *exchange, q *query, find F, ask func(context.Context, engine.Call, string, F) (*T, error)) error {
 	id, err := x.named()
 	if err != nil {
@@ -99,13 +95,11 @@ func foundWithin[F, T any](x *exchange, q *query, find F, ask func(context.Conte
 	return found(x, q, find, func(ctx context.Context, c engine.Call, find F) (*T, error) { return ask(ctx, c, id, find) })
 }
 
-// listAll answers with a page of a list.
 func listAll[T any](x *exchange, list func(context.Context, engine.Call, engine.Page) (*wire.List[T], error)) error {
 	q, page := x.catalogPage()
 	return found(x, q, page, list)
 }
 
-// listWithin is listAll for what belongs to the object that the path names.
 func listWithin[T any](x *exchange, list func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) error {
 	q, page := x.catalogPage()
 	return foundWithin(x, q, page, list)

@@ -10,11 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// hides says what an answer leaves out for who asks.
+// hides selects the data to redact from a response.
 type hides struct {
 	codes, customers bool
-	// legacy limits customers to what v1.1.0 hid: the customer object, but not the metadata and
-	// tracking IDs around it.
+	// legacy limits customer redaction to that of v1.1.0: the customer object, but not metadata or
+	// tracking IDs.
 	legacy bool
 }
 
@@ -22,16 +22,15 @@ func hiddenFrom(r staff.Role) hides {
 	return hides{codes: !r.SeesCodes(), customers: !r.May(staff.Customers, staff.Read)}
 }
 
-// guessable refuses what would tell something hidden character by character: a search for a part of
-// it, a filter, or the place in a sorted list. Whole codes are found, and the last four
-// characters, which are shown.
+// guessable rejects substring searches, filters and sort orders that could reveal redacted data
+// incrementally. Searching by full code or the visible last four characters is allowed.
 func (x *exchange) guessable() error {
 	if x.hidden == (hides{}) || x.route.area == staff.Offers || x.route.area == staff.Products || x.route.name == "customers.list" {
 		return nil
 	}
 	args, refused := x.http.QueryArgs(), ""
 	for name, value := range args.All() {
-		isOrderNumber := x.route.name == "orders.list" && filterPath(string(name))[0] == "source_id" // the list shows those
+		isOrderNumber := x.route.name == "orders.list" && filterPath(string(name))[0] == "source_id" // not redacted
 		if !isOrderNumber && !x.hidden.mayAskFor(string(name), string(value)) {
 			refused = string(name)
 		}
@@ -52,7 +51,7 @@ func (x *exchange) guessable() error {
 	return nil
 }
 
-// harmless are fields of lists that tell neither codes nor customers.
+// harmless lists the fields that reveal neither codes nor customers.
 var harmless = map[string]bool{
 	"junction": true, "status": true, "result": true, "active": true, "type": true, "voucher_type": true, "discount_type": true, "currency": true,
 	"created_at": true, "updated_at": true, "date": true, "start_date": true, "expiration_date": true,
@@ -62,7 +61,6 @@ var harmless = map[string]bool{
 	"loyalty_points": true, "loyalty_balance": true, "redemption_quantity": true, "redemption_count": true,
 }
 
-// mayAskFor reports whether a parameter of a list tells nothing that is hidden.
 func (h hides) mayAskFor(name, value string) bool {
 	if h.legacy && !h.codes {
 		return true
@@ -76,7 +74,7 @@ func (h hides) mayAskFor(name, value string) bool {
 	if name == "filters" { // as JSON
 		var fields map[string]json.RawMessage
 		if json.Unmarshal([]byte(value), &fields) != nil {
-			return true // the engine says what is wrong
+			return true // the engine rejects it
 		}
 		for field := range fields {
 			if !h.mayFilter(field) {
@@ -92,7 +90,7 @@ func (h hides) mayFilter(field string) bool {
 	return harmless[field] || !h.codes && !strings.Contains(field, "customer") && !strings.Contains(field, "metadata") && field != "order"
 }
 
-// what is left to see.
+// what describes the data that remains visible.
 func (h hides) what() string {
 	if h.codes {
 		return "the last four characters of codes"
@@ -100,7 +98,6 @@ func (h hides) what() string {
 	return "only customer IDs"
 }
 
-// hide leaves out of an answer what its reader does not see.
 func (x *exchange) hide() {
 	res := &x.http.Response
 	if res.IsBodyStream() || !bytes.HasPrefix(res.Header.ContentType(), []byte("application/json")) {
@@ -127,8 +124,8 @@ func (h hides) from(body []byte) ([]byte, error) {
 	return encodeJSON(h.walk(all))
 }
 
-// walk goes through an answer. Codes are in fields of these names, and where a voucher is named
-// by its code instead of its id. The pictures of a code have it too, and so has the page of a gift card.
+// walk redacts decoded JSON recursively. Codes also appear as voucher IDs and in image and gift
+// card page URLs.
 func (h hides) walk(v any) any {
 	switch v := v.(type) {
 	case []any:
@@ -169,14 +166,14 @@ func (h hides) walk(v any) any {
 	return v
 }
 
-// tellsCustomer reports a member that says who a customer is, or where she lives: her id in the shop, which may be an
-// e-mail address and by which shops track what she does, and what the shop has written beside her orders and events.
+// tellsCustomer reports whether a field can identify or locate a customer: source and tracking IDs,
+// which may be email addresses, and order and event metadata.
 func tellsCustomer(v map[string]any, name string) bool {
 	switch name {
 	case "holder":
 		return v["object"] == "voucher"
 	case "stop_url":
-		return true // it changes her
+		return true // the link modifies the customer
 	case "source_id":
 		return v["object"] == nil && v["customer_id"] != nil // of an event
 	case "tracking_id":
@@ -187,12 +184,12 @@ func tellsCustomer(v map[string]any, name string) bool {
 	return false
 }
 
-// ofVoucher reports what has the metadata of a code: the code, and the older answer about one.
+// ofVoucher reports whether v is a voucher or a legacy validation response.
 func ofVoucher(v map[string]any) bool {
 	return v["object"] == "voucher" || v["object"] == nil && v["valid"] != nil && v["code"] != nil
 }
 
-// withoutPersons takes out of the metadata of a code what says who has it: lists of cards were imported with such columns.
+// withoutPersons removes personal data from code metadata, where imports may have put it.
 func withoutPersons(metadata any) {
 	all, _ := metadata.(map[string]any)
 	for name, value := range all {
@@ -202,10 +199,9 @@ func withoutPersons(metadata any) {
 	}
 }
 
-// ofCustomers are the objects whose metadata are about a customer.
+// ofCustomers lists the object types whose metadata describes a customer.
 var ofCustomers = [...]any{"order", "order_item", "redemption", "redemption_rollback", "return", "publication"}
 
-// onlyID leaves of a customer what tells one from another.
 func onlyID(customer any) any {
 	c, ok := customer.(map[string]any)
 	if !ok {
@@ -214,7 +210,7 @@ func onlyID(customer any) any {
 	return map[string]any{"id": c["id"], "object": c["object"]}
 }
 
-// areTexts tells the codes of a publication from a list of vouchers.
+// areTexts distinguishes a publication's codes from a list of voucher objects.
 func areTexts(v any) bool {
 	list, ok := v.([]any)
 	if !ok || len(list) == 0 {

@@ -8,18 +8,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The key of a checkout changes what it does not read: it redeems for a customer whom it names by an e-mail address. The answer
-// to that is what the key may see of a customer: what the request has said itself, and ids. Redemptions are answered too often
-// to be decoded again, as hidden.go does with other answers.
+// A checkout key can redeem for customers it may not read, so its responses contain only IDs and
+// the customer data from the request. Redemptions are redacted before encoding, because decoding
+// them again as exchange.hide does is too slow.
 
-// repeatsOnly reports that answers to changes have of a customer only what the request has said.
+// repeatsOnly reports whether responses may echo only the request's customer data.
 func (x *exchange) repeatsOnly() bool {
 	c := &x.call.Caller
 	return c.Limits != 0 && !c.LegacyRights && !c.May(staff.Customers, staff.Read)
 }
 
-// repeat leaves in the answer to a redemption what its request has said. An order that is sent again gets the answer of then,
-// when more may have been said.
+// repeat reduces r to the request's customer data. A replay needs more redaction, since the
+// original request may have included more.
 func (x *exchange) repeat(said *wire.RedeemRequest, r *wire.Redemption) {
 	if r == nil || !x.repeatsOnly() {
 		return
@@ -41,7 +41,6 @@ func (x *exchange) repeatAll(said *wire.RedeemRequest, out *wire.RedeemResponse)
 	x.repeat(said, out.Parent)
 }
 
-// repeatChange does it for a change of an order, of which the request says less than the answer.
 func (x *exchange) repeatChange(out *wire.RedeemResponse) {
 	if !x.repeatsOnly() {
 		return
@@ -57,7 +56,6 @@ func (x *exchange) repeatChange(out *wire.RedeemResponse) {
 	withoutMetadata(out.Order)
 }
 
-// repeatNothing does it for a rollback, whose request says nothing of the customer and the order.
 func (x *exchange) repeatNothing(r *wire.Rollback) {
 	if r != nil && x.repeatsOnly() {
 		r.Customer, r.Voucher = saidOf(r.Customer, nil), x.unnamed(r.Voucher)
@@ -65,7 +63,7 @@ func (x *exchange) repeatNothing(r *wire.Rollback) {
 	}
 }
 
-// unnamed is a code without the metadata that says who has it. Others may read the same one.
+// unnamed returns v without personal metadata. v may be shared and is not modified.
 func (x *exchange) unnamed(v *wire.Voucher) *wire.Voucher {
 	if v == nil {
 		return nil
@@ -79,7 +77,7 @@ func (x *exchange) unnamed(v *wire.Voucher) *wire.Voucher {
 	return &own
 }
 
-// withoutNames does with the metadata of a code what withoutPersons does in answers that are decoded.
+// withoutNames applies withoutPersons to raw metadata.
 func (x *exchange) withoutNames(metadata wire.Raw) wire.Raw {
 	if len(metadata) <= len("{}") || !x.repeatsOnly() {
 		return metadata

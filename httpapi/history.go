@@ -13,7 +13,8 @@ type historyKeeper interface {
 	TryHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error)
 }
 
-// importHistoryCSV is POST /v1/history/importCSV: the orders or redemptions that another system has exported.
+// importHistoryCSV handles POST /v1/history/importCSV, importing another system's orders or
+// redemptions.
 func importHistoryCSV(x *exchange) error {
 	q := x.query()
 	dry, how := q.oneOf("dry", "true", "false") == "true", wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers"), Map: q.texts("map")}

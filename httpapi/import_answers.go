@@ -1,7 +1,7 @@
 package httpapi
 
-// listImportAnswers is GET /v1/import-answers.
+// listImportAnswers handles GET /v1/import-answers.
 func listImportAnswers(x *exchange) error { return listAll(x, x.server.engine.ImportAnswers) }
 
-// deleteImportAnswer is DELETE /v1/import-answers/{answerId}.
+// deleteImportAnswer handles DELETE /v1/import-answers/{answerId}.
 func deleteImportAnswer(x *exchange) error { return deleteOne(x, x.server.engine.DeleteImportAnswer) }

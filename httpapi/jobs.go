@@ -1,15 +1,15 @@
 package httpapi
 
-// getAsyncAction is GET /v1/async-actions/{asyncActionId}.
+// getAsyncAction handles GET /v1/async-actions/{asyncActionId}.
 func getAsyncAction(x *exchange) error { return readOne(x, x.server.engine.AsyncAction) }
 
-// undoAsyncAction is POST /v1/async-actions/{asyncActionId}/undo.
+// undoAsyncAction handles POST /v1/async-actions/{asyncActionId}/undo.
 func undoAsyncAction(x *exchange) error { return readOne(x, x.server.engine.UndoJob) }
 
-// cancelAsyncAction is POST /v1/async-actions/{asyncActionId}/cancel.
+// cancelAsyncAction handles POST /v1/async-actions/{asyncActionId}/cancel.
 func cancelAsyncAction(x *exchange) error { return readOne(x, x.server.engine.CancelJob) }
 
-// listAsyncActions is GET /v1/async-actions.
+// listAsyncActions handles GET /v1/async-actions.
 func listAsyncActions(x *exchange) error {
 	q := x.query()
 	page := q.page().Between(0, q.instant("end_date"))

@@ -5,10 +5,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// createKey is POST /v1/keys. Only this answer and that of a rotation show a secret.
+// createKey handles POST /v1/keys. Only creation and rotation reveal a secret.
 func createKey(x *exchange) error { return answered(x, x.server.engine.CreateKey) }
 
-// listKeys is GET /v1/keys.
+// listKeys handles GET /v1/keys.
 func listKeys(x *exchange) error {
 	q, p := x.query(), engine.Page{}
 	q.filters(&p)
@@ -17,9 +17,8 @@ func listKeys(x *exchange) error {
 	})
 }
 
-// rotateKey is POST /v1/keys/{keyId}/rotate. It makes a second key beside the first one, which
-// the user revokes when every client has the new key.
+// rotateKey handles POST /v1/keys/{keyId}/rotate. The old key stays valid until revoked.
 func rotateKey(x *exchange) error { return readOne(x, x.server.engine.RotateKey) }
 
-// revokeKey is DELETE /v1/keys/{keyId}.
+// revokeKey handles DELETE /v1/keys/{keyId}.
 func revokeKey(x *exchange) error { return deleteOne(x, x.server.engine.RevokeKey) }

@@ -29,12 +29,13 @@ func owedRoutes() []route {
 	}
 }
 
-// seesListedCodes reports who may read the codes of others whole. A key that redeems sees those that it names, and no list.
+// seesListedCodes reports whether the caller may list unmasked codes. A checkout key sees only
+// those it submits.
 func (x *exchange) seesListedCodes() bool {
 	return !x.hidden.codes && x.call.Caller.May(staff.Codes, staff.Read)
 }
 
-// listOwedCards is GET /v1/liability/cards.
+// listOwedCards handles GET /v1/liability/cards.
 func listOwedCards(x *exchange) error {
 	q := x.query()
 	find := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"),
@@ -43,7 +44,7 @@ func listOwedCards(x *exchange) error {
 	return found(x, q, find, x.server.engine.OwedCards)
 }
 
-// exportOwedCards is GET /v1/liability/cards.csv.
+// exportOwedCards handles GET /v1/liability/cards.csv.
 func exportOwedCards(x *exchange) error {
 	sheet, err := x.forSpreadsheet()
 	if err != nil {
@@ -57,7 +58,7 @@ func exportOwedCards(x *exchange) error {
 	if !x.seesListedCodes() {
 		find.Mask = lastFour
 	}
-	// An error is answered now: after the stream has begun there is no status.
+	// Fail early: the status cannot change once streaming starts.
 	if _, err := x.server.engine.OwedCards(x.ctx, x.call, find); err != nil {
 		return err
 	}
@@ -67,13 +68,13 @@ func exportOwedCards(x *exchange) error {
 	})
 }
 
-// getDiscountCosts is GET /v1/discount-costs.
+// getDiscountCosts handles GET /v1/discount-costs.
 func getDiscountCosts(x *exchange) error {
 	q := x.query()
 	return found(x, q, engine.ReportQuery{From: q.text("from"), To: q.text("to")}, x.server.engine.DiscountCosts)
 }
 
-// listOrderChanges is GET /v1/orders/{orderId}/changes.
+// listOrderChanges handles GET /v1/orders/{orderId}/changes.
 func listOrderChanges(x *exchange) error {
 	order, err := x.idParam()
 	if err != nil {

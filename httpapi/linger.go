@@ -12,22 +12,19 @@ import (
 
 // Bounds of a lingering close.
 const (
-	// lingerTime is enough for an answer to cross the world, twice.
+	// lingerTime covers a worldwide round trip.
 	lingerTime = 5 * time.Second
-	// lingerBytesMax is what a client may still send meanwhile.
+	// lingerBytesMax limits the input discarded while lingering.
 	lingerBytesMax = 64 << 20
 	// lingeringMax bounds connections in this state; beyond it they are closed at once.
 	lingeringMax = 64
-	// drainedByServer is how much of an unread body fasthttp reads by itself, to
-	// go on with the connection.
+	// drainedByServer is how much unread body fasthttp discards itself to reuse a connection.
 	drainedByServer = 256 << 10
 )
 
-// lingerIfUnread makes sure that the client gets an answer that was given before its body was
-// read. If a connection is closed while received bytes are unread, the kernel sends a reset,
-// and a reset throws away what the client has not read yet. The 404 of a large upload would
-// then look like a network failure. So the sending side is closed first, and what still
-// arrives is read and dropped for a while (RFC 9112, 9.6).
+// lingerIfUnread ensures delivery of a response sent before the body was read. Closing with unread
+// input sends a TCP reset, which discards the response and looks like a network failure. So it
+// half-closes and drains input for a while (RFC 9112, 9.6).
 func (x *exchange) lingerIfUnread() {
 	length := x.http.Request.Header.ContentLength()
 	if x.fast != nil || x.bodyDone || x.http.RequestBodyStream() == nil || length >= 0 && length-x.received <= drainedByServer {
@@ -39,8 +36,8 @@ func (x *exchange) lingerIfUnread() {
 		x.http.SetConnectionClose()
 		return
 	}
-	// fasthttp closes a connection at once if the answer says that it will, so the answer is
-	// written here. fasthttp does not use ctx again until the function returns.
+	// fasthttp closes immediately after Connection: close, so write the response here. ctx stays
+	// valid until the hijack handler returns.
 	if f, ok := half.(*fallbackConn); ok {
 		f.detach()
 	}
@@ -49,13 +46,12 @@ func (x *exchange) lingerIfUnread() {
 	ctx.Hijack(func(c net.Conn) {
 		defer s.lingering.Add(-1)
 		defer context.AfterFunc(s.base, func() { _ = half.Close() })()
-		// If this fails there is nobody to tell; fasthttp closes the connection after it.
+		// Best effort; fasthttp closes the connection afterwards.
 		_ = linger(c, half, &ctx.Response)
 	})
 }
 
-// linger writes the last answer of a connection, closes its sending side, and reads until the
-// client has closed the connection too, or lingerTime is over.
+// linger writes the final response, half-closes, and discards input until EOF or lingerTime.
 func linger(c, half net.Conn, last *fasthttp.Response) error {
 	if err := c.SetDeadline(time.Now().Add(lingerTime)); err != nil {
 		return err

@@ -14,17 +14,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/loglimit"
 )
 
-// acceptRetry is how long a listener waits after an error. Most often the process has no
-// file descriptor left, and connections end all the time.
+// acceptRetry is the backoff after an accept error, usually a brief shortage of file descriptors.
 const acceptRetry = 20 * time.Millisecond
 
-// listener accepts connections until it is closed, whatever fails meanwhile. A listener that
-// ended with an error would end the process, and anybody who opens connections without end
-// could cause that. It may be closed twice. Its connections are those that conns can end.
+// listener returns tracked connections and retries accept errors, so a connection flood cannot end
+// the process. Close is idempotent.
 type listener struct {
 	net.Listener
 	timed  bool                    // deadlines of the connections are swept, see timeouts.go
-	over   func(net.Conn) net.Conn // what is spoken on the connections; nil for nothing
+	over   func(net.Conn) net.Conn // optional protocol wrapper
 	log    *slog.Logger
 	failed loglimit.Lines
 	once   sync.Once
@@ -71,19 +69,19 @@ func (l *listener) wrap(c net.Conn) net.Conn {
 	return &trackedConn{TCPConn: tcp}
 }
 
-// At the end connections are accepted for a moment longer, since the system has taken some for us and would
-// reset them. Then they have another one to send their request and to be told.
+// Shutdown grace periods: to accept backlogged connections that the kernel would reset, then to
+// respond to them.
 const (
 	lastAccepts = 10 * time.Millisecond
 	lastAnswers = 5 * lastAccepts
 )
 
-// endSoon lets Accept fail when no connection waits any more.
+// endSoon makes Accept fail after lastAccepts.
 func (l *listener) endSoon() {
 	if tcp, ok := l.Listener.(*net.TCPListener); ok && tcp.SetDeadline(time.Now().Add(lastAccepts)) == nil {
 		return
 	}
-	_ = l.Close() // whoever accepts reports the error
+	_ = l.Close() // the accept loop reports the error
 }
 
 func (l *listener) Close() error {
@@ -94,8 +92,8 @@ func (l *listener) Close() error {
 	return l.err
 }
 
-// serveUntil has fasthttp serve ln until stop ends. A shutdown that comes before fasthttp
-// knows the listener would find nothing to close, and Serve would never return.
+// serveUntil serves ln until stop is done. It closes ln itself, since Serve would hang if Shutdown
+// ran before fasthttp registered the listener.
 func serveUntil(stop context.Context, server *fasthttp.Server, ln net.Listener, over func(net.Conn) net.Conn, log *slog.Logger) error {
 	once := newListener(ln, log)
 	once.over = over

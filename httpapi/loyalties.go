@@ -7,27 +7,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Loyalty programs and their members: campaigns and vouchers under a second address. Each member
-// has two, one with the program and one without.
+// Loyalty programs and members are campaigns and vouchers under other paths. Member paths exist
+// with and without the program.
 
 func createProgram(x *exchange) error { return answered(x, x.server.engine.CreateLoyaltyProgram) }
 func getProgram(x *exchange) error    { return readOne(x, x.server.engine.LoyaltyProgram) }
 func updateProgram(x *exchange) error { return putOne(x, x.server.engine.UpdateLoyaltyProgram) }
 
-// deleteProgram is DELETE /v1/loyalties/{campaignId}: a job that also deletes the cards.
+// deleteProgram handles DELETE /v1/loyalties/{campaignId} with a job that also deletes the cards.
 func deleteProgram(x *exchange) error { return readOne(x, x.server.engine.DeleteLoyaltyProgram) }
 
-// listPrograms is GET /v1/loyalties.
+// listPrograms handles GET /v1/loyalties.
 func listPrograms(x *exchange) error {
 	q := x.query()
 	find := engine.CampaignQuery{Page: q.page("updated_at", "name", "id"), CampaignType: wire.CampaignLoyaltyProgram}
 	return found(x, q, find, x.server.engine.Campaigns)
 }
 
-// addMember is POST /v1/loyalties/{campaignId}/members.
+// addMember handles POST /v1/loyalties/{campaignId}/members.
 func addMember(x *exchange) error { return putOne(x, x.server.engine.AddMember) }
 
-// listMembers is GET /v1/loyalties/{campaignId}/members.
+// listMembers handles GET /v1/loyalties/{campaignId}/members.
 func listMembers(x *exchange) error {
 	q := x.query()
 	q.unsupported("ids")
@@ -36,7 +36,7 @@ func listMembers(x *exchange) error {
 	return foundWithin(x, q, find, x.server.engine.Members)
 }
 
-// ofMember reads the program, which may be missing, and the member of the path.
+// ofMember reads the optional program and the member from the path.
 func (x *exchange) ofMember() (program, member string, err error) {
 	if program, err = x.pathParam("campaignId"); err == nil {
 		member, err = x.pathParam("memberId")
@@ -53,7 +53,6 @@ func getMember(x *exchange) error {
 	return x.answer(x.server.engine.Member(x.ctx, x.call, program, member))
 }
 
-// changePoints adds points to a card or takes some off.
 func changePoints(x *exchange) error { return putOfMember(x, x.server.engine.ChangePoints) }
 
 func putOfMember[Q, T any](x *exchange, put func(ctx context.Context, c engine.Call, program, member string, req *Q) (*T, error)) error {
@@ -65,7 +64,7 @@ func putOfMember[Q, T any](x *exchange, put func(ctx context.Context, c engine.C
 }
 
 func listMemberTransactions(x *exchange) error {
-	// The page once stood where clients have the order now, and programs of that time still ask for the first one there.
+	// Older callers pass page 1 in the argument position that SDKs use for order.
 	if args := x.query().args; string(args.Peek("order")) == "1" {
 		args.Del("order")
 	}
@@ -94,13 +93,13 @@ func listCampaignTransactions(x *exchange) error {
 	return listTransactionsOf(x, x.server.engine.CampaignTransactions)
 }
 
-// listTransactionsOf lists the ledgers of all cards of a campaign, under either address.
+// listTransactionsOf lists the transactions of all cards in a campaign or program.
 func listTransactionsOf(x *exchange, list func(context.Context, engine.Call, string, engine.Page) (*wire.List[wire.Transaction], error)) error {
 	q := x.query()
 	return foundWithin(x, q, q.pageAfterID("id"), list)
 }
 
-// listPointsExpiration is GET /v1/loyalties/{campaignId}/members/{memberId}/points-expiration.
+// listPointsExpiration handles GET /v1/loyalties/{campaignId}/members/{memberId}/points-expiration.
 func listPointsExpiration(x *exchange) error {
 	program, member, err := x.ofMember()
 	if err != nil {
@@ -114,14 +113,15 @@ func listPointsExpiration(x *exchange) error {
 	return x.answer(x.server.engine.PointsExpiration(x.ctx, x.call, program, member, page))
 }
 
-// exportPointsExpiration is POST /v1/loyalties/{campaignId}/points-expiration/export.
+// exportPointsExpiration handles POST /v1/loyalties/{campaignId}/points-expiration/export.
 func exportPointsExpiration(x *exchange) error {
 	return putOne(x, x.server.engine.ExportPointsExpiration)
 }
 
 func listPendingPoints(x *exchange) error { return listOfMember(x, x.server.engine.PendingPoints) }
 
-// changePendingPoints is POST /v1/loyalties/members/{memberId}/pending-points/{pendingPointsId}/balance.
+// changePendingPoints handles POST
+// /v1/loyalties/members/{memberId}/pending-points/{pendingPointsId}/balance.
 func changePendingPoints(x *exchange) error {
 	req, err := decode[wire.PendingChange](x)
 	if err != nil {
@@ -144,7 +144,6 @@ func activatePendingPoints(x *exchange) error {
 	})
 }
 
-// ofPending answers with a change of the pending points of the path.
 func (x *exchange) ofPending(change func(program, member, id string) (*wire.PointsChanged, error)) error {
 	program, member, err := x.ofMember()
 	if err != nil {

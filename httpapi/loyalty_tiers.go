@@ -9,7 +9,7 @@ import (
 
 const loyaltyTierID = "loyaltyTierId"
 
-// createLoyaltyTiers is POST /v1/loyalties/{campaignId}/tiers: a list of them.
+// createLoyaltyTiers handles POST /v1/loyalties/{campaignId}/tiers, which takes an array.
 func createLoyaltyTiers(x *exchange) error {
 	return putOne(x, func(ctx context.Context, c engine.Call, program string, req *[]wire.LoyaltyTierCreate) (*[]wire.LoyaltyTier, error) {
 		tiers, err := x.server.engine.CreateLoyaltyTiers(ctx, c, program, *req)
@@ -40,7 +40,7 @@ func listOfTier[T any](x *exchange, list func(context.Context, engine.Call, stri
 	})
 }
 
-// listMemberTiers is GET /v1/loyalties/members/{memberId}/tiers.
+// listMemberTiers handles GET /v1/loyalties/members/{memberId}/tiers.
 func listMemberTiers(x *exchange) error {
 	_, member, err := x.ofMember()
 	if err != nil {

@@ -26,21 +26,21 @@ func mailRoutes() []route {
 	}
 }
 
-// listMails is GET /staff/v1/mails.
+// listMails handles GET /staff/v1/mails.
 func listMails(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.Mail], error) { return x.server.engine.Mails(x.ctx, x.call) })
 }
 
-// deleteMail is DELETE /staff/v1/mails/{mailId}.
+// deleteMail handles DELETE /staff/v1/mails/{mailId}.
 func deleteMail(x *exchange) error { return deleteOne(x, x.server.engine.DeleteMail) }
 
-// listMailTexts is GET /staff/v1/mail-texts.
+// listMailTexts handles GET /staff/v1/mail-texts.
 func listMailTexts(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.MailText], error) { return x.server.engine.MailTexts(x.ctx, x.call) })
 }
 
-// putMailText is PUT /staff/v1/mail-texts/{textId}.
+// putMailText handles PUT /staff/v1/mail-texts/{textId}.
 func putMailText(x *exchange) error { return putOne(x, x.server.engine.PutMailText) }
 
-// deleteMailText is DELETE /staff/v1/mail-texts/{textId}.
+// deleteMailText handles DELETE /staff/v1/mail-texts/{textId}.
 func deleteMailText(x *exchange) error { return deleteOne(x, x.server.engine.DeleteMailText) }

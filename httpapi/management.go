@@ -8,12 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What concerns more than one project lies under /management/v1, as clients of Voucherify ask for it.
+// Cross-project operations are under /management/v1, as in Voucherify.
 
 type manager interface {
-	// AuthenticateManagement does not keep its arguments.
+	// AuthenticateManagement must not retain its arguments.
 	AuthenticateManagement(id, token []byte) (engine.Caller, bool)
-	// InProject is the caller in another project, if she may work there.
+	// InProject scopes c to another project, if it has access.
 	InProject(c engine.Caller, ref string) (engine.Caller, bool)
 	Projects(ctx context.Context, c engine.Call) (*wire.List[wire.ManagedProject], error)
 	ManagedProject(ctx context.Context, c engine.Call) (*wire.ManagedProject, error)
@@ -27,7 +27,7 @@ type manager interface {
 	UpdateManagedStacking(ctx context.Context, c engine.Call, req *wire.StackingRulesUpdate) (*wire.ManagedStacking, error)
 }
 
-// headerProject says in which project somebody works who has signed in; without it, in the first one.
+// headerProject selects a signed-in user's project. The default is the first.
 const headerProject = "X-Scrip-Project"
 
 func managementRoutes() []route {
@@ -49,7 +49,7 @@ func managementRoutes() []route {
 	}
 }
 
-// enterProject brings the caller into the project that the path or the header names.
+// enterProject scopes the caller to project ref.
 func (x *exchange) enterProject(ref string) error {
 	caller, ok := x.server.engine.InProject(x.call.Caller, ref)
 	if !ok {
@@ -70,27 +70,27 @@ func (x *exchange) enterManaged() error {
 	return x.enterProject(ref)
 }
 
-// managed answers with what a method of the engine knows of the project.
+// managed adapts an engine getter to a handler.
 func managed[R any](ask func(Engine, context.Context, engine.Call) (*R, error)) func(*exchange) error {
 	return func(x *exchange) error {
 		return x.answer(ask(x.server.engine, x.ctx, x.call))
 	}
 }
 
-// listProjects is GET /management/v1/projects.
+// listProjects handles GET /management/v1/projects.
 func listProjects(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.ManagedProject], error) { return x.server.engine.Projects(x.ctx, x.call) })
 }
 
-// createProject is POST /management/v1/projects.
+// createProject handles POST /management/v1/projects.
 func createProject(x *exchange) error { return answered(x, x.server.engine.CreateProject) }
 
-// updateManagedProject is PUT /management/v1/projects/{projectId}.
+// updateManagedProject handles PUT /management/v1/projects/{projectId}.
 func updateManagedProject(x *exchange) error {
 	return answered(x, x.server.engine.UpdateManagedProject)
 }
 
-// inviteUser is POST /management/v1/projects/users/invite.
+// inviteUser handles POST /management/v1/projects/users/invite.
 func inviteUser(x *exchange) error {
 	req, err := decode[wire.ManagedUserInvite](x)
 	if err != nil {
@@ -99,12 +99,12 @@ func inviteUser(x *exchange) error {
 	return x.done(x.server.engine.InviteManagedUser(x.ctx, x.call, req))
 }
 
-// listUsers is GET /management/v1/projects/{projectId}/users.
+// listUsers handles GET /management/v1/projects/{projectId}/users.
 func listUsers(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.ManagedUser], error) { return x.server.engine.ManagedUsers(x.ctx, x.call) })
 }
 
-// getUser is GET /management/v1/projects/{projectId}/users/{userId}.
+// getUser handles GET /management/v1/projects/{projectId}/users/{userId}.
 func getUser(x *exchange) error {
 	id, err := x.pathParam("userId")
 	if err != nil {
@@ -113,7 +113,7 @@ func getUser(x *exchange) error {
 	return x.answer(x.server.engine.ManagedUser(x.ctx, x.call, id))
 }
 
-// updateUser is PUT /management/v1/projects/{projectId}/users/{userId}.
+// updateUser handles PUT /management/v1/projects/{projectId}/users/{userId}.
 func updateUser(x *exchange) error {
 	id, err := x.pathParam("userId")
 	if err != nil {
@@ -124,7 +124,7 @@ func updateUser(x *exchange) error {
 	})
 }
 
-// stacking reads the rules that the path names, if it names any. A project has one set of them.
+// stacking returns the project's only set of stacking rules, checking the path's ID if present.
 func (x *exchange) stacking() (*wire.ManagedStacking, error) {
 	id, err := x.pathParam("stackingRulesId")
 	if err != nil {
@@ -137,7 +137,7 @@ func (x *exchange) stacking() (*wire.ManagedStacking, error) {
 	return rules, err
 }
 
-// listStacking is GET /management/v1/projects/{projectId}/stacking-rules.
+// listStacking handles GET /management/v1/projects/{projectId}/stacking-rules.
 func listStacking(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.ManagedStacking], error) {
 		rules, err := x.stacking()
@@ -148,7 +148,7 @@ func listStacking(x *exchange) error {
 	})
 }
 
-// getStacking is GET /management/v1/projects/{projectId}/stacking-rules/{stackingRulesId}.
+// getStacking handles GET /management/v1/projects/{projectId}/stacking-rules/{stackingRulesId}.
 func getStacking(x *exchange) error {
 	rules, err := x.stacking()
 	if err != nil {
@@ -157,7 +157,7 @@ func getStacking(x *exchange) error {
 	return x.json(rules)
 }
 
-// updateStacking changes the rules; there is nothing to create, since a project always has some.
+// updateStacking also handles creation, since a project always has stacking rules.
 func updateStacking(x *exchange) error {
 	if _, err := x.stacking(); err != nil {
 		return err
@@ -165,7 +165,7 @@ func updateStacking(x *exchange) error {
 	return answered(x, x.server.engine.UpdateManagedStacking)
 }
 
-// deleteStacking makes the rules what they are by default.
+// deleteStacking restores the default rules.
 func deleteStacking(x *exchange) error {
 	if _, err := x.stacking(); err != nil {
 		return err

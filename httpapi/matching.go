@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// previewMatching is POST /v1/vouchers/bulk/preview.
+// previewMatching handles POST /v1/vouchers/bulk/preview.
 func previewMatching(x *exchange) error {
 	req, err := x.matchingChange()
 	if err != nil {
@@ -18,7 +18,7 @@ func previewMatching(x *exchange) error {
 	return x.answer(x.server.engine.PreviewMatching(ctx, x.call, req))
 }
 
-// changeMatching is POST /v1/vouchers/bulk/matching.
+// changeMatching handles POST /v1/vouchers/bulk/matching.
 func changeMatching(x *exchange) error {
 	req, err := x.matchingChange()
 	if err != nil {
@@ -29,15 +29,16 @@ func changeMatching(x *exchange) error {
 	return x.answer(x.server.engine.ChangeMatching(ctx, x.call, req))
 }
 
-// matchingTime is how long all codes of a project may be looked at: a million take fifteen seconds of a processor that does nothing else.
+// matchingTime limits a scan of all codes. A million take 15 s of CPU time.
 const matchingTime = 2 * time.Minute
 
-// looksAtAll is the context of a request that takes longer than RequestTimeout in a large shop.
+// looksAtAll returns a context for scans that can exceed RequestTimeout.
 func (x *exchange) looksAtAll() (context.Context, context.CancelFunc) {
 	return context.WithTimeout(x.server.base, matchingTime)
 }
 
-// matchingChange refuses who does not see codes what would count them, character by character.
+// matchingChange decodes the request, rejecting filters whose match counts could reveal masked
+// codes.
 func (x *exchange) matchingChange() (*wire.MatchingChange, error) {
 	req, err := decode[wire.MatchingChange](x)
 	if err == nil && x.hidden.codes && (len(req.Filters) > 0 || req.Search != "") {

@@ -10,16 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// classes are the labels of statuses: 1xx to 5xx.
 var classes = [...]string{"1xx", "2xx", "3xx", "4xx", "5xx"}
 
-// latencyBuckets reach from the fastest refusal to the request timeout, in steps of about two.
+// latencyBuckets roughly double from the fastest rejection to the request timeout.
 var latencyBuckets = []float64{
 	.000025, .00005, .0001, .00025, .0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10,
 }
 
-// metrics of the server. Labels come from the table of routes (H7). The counters of each route
-// are looked up once.
+// metrics holds the server's collectors. Labels come from the route table (H7).
 type metrics struct {
 	requests    *prometheus.CounterVec
 	seconds     *prometheus.HistogramVec
@@ -86,8 +84,8 @@ func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, certifi
 	return m, nil
 }
 
-// routeMetrics are the counters of one route. Their series begin with its first request, all at once: most
-// servers use a few of some hundred routes, and each has 27 series.
+// routeMetrics holds a route's 27 series. They are created on first use, since most routes go
+// unused.
 type routeMetrics struct {
 	name     string
 	of       *metrics
@@ -98,8 +96,8 @@ type routeMetrics struct {
 	sent     prometheus.Counter
 }
 
-// route returns the counters of a route. Those of redemptions begin at once: alerts and the dashboard ask
-// for them.
+// route returns a route's metrics. Redemption series are created eagerly for alerts and the
+// dashboard.
 func (m *metrics) route(name string, redeems bool) *routeMetrics {
 	r := &routeMetrics{name: name, of: m}
 	if redeems {
@@ -116,7 +114,7 @@ func (r *routeMetrics) open() {
 	}
 }
 
-// sentCounter is for answers that go on after their request.
+// sentCounter returns the byte counter for streamed responses.
 func (r *routeMetrics) sentCounter() prometheus.Counter {
 	r.begin.Do(r.open)
 	return r.sent

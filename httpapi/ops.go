@@ -28,10 +28,10 @@ const opsConnectionsMax = 64
 // opsWriteTimeout lets a slow operator fetch a heap profile.
 const opsWriteTimeout = time.Minute
 
-// OpsConfig of an Ops server.
+// OpsConfig configures an Ops server.
 type OpsConfig struct {
 	Logger *slog.Logger
-	// Gatherer is what /metrics shows.
+	// Gatherer supplies /metrics.
 	Gatherer prometheus.Gatherer
 	// Engine, if set, is passed to Operate, which must then not be called again.
 	//
@@ -39,33 +39,34 @@ type OpsConfig struct {
 	Engine Engine
 }
 
-// Ops serves operators: /livez, /readyz, /status, /audit, /digests, /metrics, /clock, /cluster, /debug/pprof/, and as
-// POSTs /backup, /signing-key, /access-key and /staff-link. It shows no customers, and no codes but reserved words. But
-// whoever it lets in can slow the process down, fill a disk, or let herself into the console: so it asks for a token
-// (Guard) or for certificates (Secure), or belongs on the loopback address or in the operators' network.
+// Ops serves the ops port: /livez, /readyz, /status, /audit, /digests, /metrics, /clock, /cluster,
+// /debug/pprof/, and POST /backup, /signing-key, /access-key and /staff-link. It exposes no
+// customers, and no codes except reserved words. But a client can slow the process, fill a disk or
+// gain console access, so require a token (Guard) or client certificates (Secure), or bind it to
+// loopback or a private network.
 //
-// It answers from the first moment of a start, which may take minutes: until Operate the process
-// is live and not ready, and shows its metrics and profiles.
+// It also serves during startup, which can take minutes. Until Operate is called it reports live
+// but not ready, and serves metrics and profiles.
 type Ops struct {
 	engine  operations
-	opened  chan struct{} // closed when there is an engine
+	opened  chan struct{} // closed by Operate
 	waits   atomic.Pointer[string]
-	token   atomic.Pointer[tokenSum] // nil lets everybody in
+	token   atomic.Pointer[tokenSum] // nil: no token required
 	secure  *tls.Config              // nil: no TLS
-	clients *certfiles.Authorities   // nil: nobody needs a certificate
+	clients *certfiles.Authorities   // nil: no client certificate required
 	log     *slog.Logger
 	metrics fasthttp.RequestHandler
 	http    *fasthttp.Server
 	conns   *conns
 
-	// base is the context of backups; stopping ends as Shutdown begins.
+	// base is the context for backups. stopping is canceled when Shutdown begins.
 	base     context.Context
 	cancel   context.CancelFunc
 	stopping context.Context
 	stop     context.CancelFunc
 }
 
-// NewOps makes an ops server that does not listen yet.
+// NewOps returns an ops server. Call Serve to start it.
 func NewOps(c OpsConfig) (*Ops, error) {
 	if c.Logger == nil {
 		c.Logger = slog.Default()
@@ -102,13 +103,13 @@ func NewOps(c OpsConfig) (*Ops, error) {
 	return o, nil
 }
 
-// Operate says which engine is operated, once it is open. It is called once.
+// Operate attaches the opened engine. It must be called only once.
 func (o *Ops) Operate(engine Engine) {
 	o.engine = engine
 	close(o.opened)
 }
 
-// Waits says what the engine waits for while it opens.
+// Waits sets the reason /readyz reports for a delayed startup.
 func (o *Ops) Waits(why string) { o.waits.Store(&why) }
 
 // starting reports whether there is no engine yet.
@@ -121,7 +122,7 @@ func (o *Ops) starting() bool {
 	}
 }
 
-// Serve answers requests from ln until Shutdown. It closes ln.
+// Serve serves ln until Shutdown, and closes it.
 func (o *Ops) Serve(ln net.Listener) error {
 	if err := serveUntil(o.stopping, o.http, ln, o.wrap, o.log); err != nil {
 		return fmt.Errorf("httpapi: serve operations on %s: %w", ln.Addr(), err)
@@ -143,7 +144,6 @@ func (o *Ops) Shutdown(ctx context.Context) error {
 	return nil
 }
 
-// answerStarting answers while there is no engine yet.
 func (o *Ops) answerStarting(ctx *fasthttp.RequestCtx, path string) {
 	switch path {
 	case "/livez":
@@ -154,7 +154,7 @@ func (o *Ops) answerStarting(ctx *fasthttp.RequestCtx, path string) {
 			text += "- waiting for " + *why + "\n"
 		}
 		o.text(ctx, fasthttp.StatusServiceUnavailable, text)
-	default: // commands read this one
+	default: // JSON, for the CLI
 		o.fail(ctx, wire.KeyUnavailable, "This node is starting")
 	}
 }
@@ -170,7 +170,7 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 	}()
 	path := string(ctx.Path())
 	if o.starting() && path != "/metrics" && !strings.HasPrefix(path, "/debug/pprof") {
-		o.answerStarting(ctx, path) // whoever asks: the token may not be known yet
+		o.answerStarting(ctx, path) // unauthenticated: the token may not be loaded yet
 		return
 	}
 	if !o.isKnown(ctx, path) {
@@ -228,7 +228,7 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 	}
 }
 
-// digests says whether all nodes hold the same. It waits for all of them.
+// digests compares state digests, waiting for every node.
 func (o *Ops) digests(ctx *fasthttp.RequestCtx) {
 	all, err := o.engine.Digests(o.stopping)
 	if err != nil {
@@ -238,7 +238,6 @@ func (o *Ops) digests(ctx *fasthttp.RequestCtx) {
 	o.json(ctx, fasthttp.StatusOK, all)
 }
 
-// livez says whether the process works; a supervisor restarts it if not.
 func (o *Ops) livez(ctx *fasthttp.RequestCtx) {
 	if !o.engine.Live() {
 		o.text(ctx, fasthttp.StatusServiceUnavailable, "not live\n")
@@ -247,11 +246,10 @@ func (o *Ops) livez(ctx *fasthttp.RequestCtx) {
 	o.text(ctx, fasthttp.StatusOK, "ok\n")
 }
 
-// readyz says whether requests should be sent here; with ?verbose also why not, and what is refused or at risk though
-// they should.
+// readyz is the readiness probe; ?verbose adds reasons and warnings.
 //
-// A full disk or memory is no reason to say no. All nodes may be as full, and a load balancer that has none left answers
-// nobody: neither reads, nor validations, nor the refusals that tell a shop what to do.
+// A full disk or memory budget does not fail it. All nodes may be equally full, and removing them
+// all would also stop reads, validations and actionable errors.
 func (o *Ops) readyz(ctx *fasthttp.RequestCtx) {
 	ready, reasons := o.engine.Ready()
 	status, answer := fasthttp.StatusOK, "ok\n"
@@ -274,9 +272,8 @@ func (o *Ops) readyz(ctx *fasthttp.RequestCtx) {
 	o.text(ctx, status, answer)
 }
 
-// mayChange reports whether a request may change something, and answers it if not: allowed
-// are POSTs that do not come from a browser. So no web page that an operator has open can
-// change anything here.
+// mayChange admits only POSTs from non-browser clients, which prevents CSRF. If it returns false it
+// has written the error.
 func (o *Ops) mayChange(ctx *fasthttp.RequestCtx, allowed string) bool {
 	switch {
 	case !ctx.IsPost():
@@ -290,7 +287,7 @@ func (o *Ops) mayChange(ctx *fasthttp.RequestCtx, allowed string) bool {
 	return false
 }
 
-// backup is POST /backup?to=DIR: a backup into a directory of the server's machine, or s3://BUCKET/PREFIX.
+// backup handles POST /backup?to=DEST, a directory on the server or s3://BUCKET/PREFIX.
 func (o *Ops) backup(ctx *fasthttp.RequestCtx) {
 	if !o.mayChange(ctx, "POST") {
 		return
@@ -306,7 +303,7 @@ func (o *Ops) backup(ctx *fasthttp.RequestCtx) {
 	if err != nil {
 		e, known := toWireError(err)
 		if !known {
-			// Operators get the error's text: the machine is theirs.
+			// Operators may see internal error text.
 			e.Details = err.Error()
 			o.log.Error("backup failed", "error", err)
 		}
@@ -316,9 +313,8 @@ func (o *Ops) backup(ctx *fasthttp.RequestCtx) {
 	o.json(ctx, fasthttp.StatusOK, info)
 }
 
-// clock is GET /clock, the state of the node's clock, and POST /clock?at=TIME, which accepts a
-// clock that jumped ahead and is right. TIME comes from the operator's own clock, so a wrong
-// clock of the node is not accepted.
+// clock handles GET /clock and POST /clock?at=TIME, which accepts a forward clock jump. TIME comes
+// from the operator's clock as an independent check.
 func (o *Ops) clock(ctx *fasthttp.RequestCtx) {
 	if ctx.IsGet() || ctx.IsHead() {
 		o.json(ctx, fasthttp.StatusOK, o.engine.ClockStatus())

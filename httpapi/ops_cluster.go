@@ -11,11 +11,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// clusterPath begins the paths about the nodes of a cluster. Any node answers them.
+// clusterPath is the prefix of the cluster endpoints, which any node serves.
 const clusterPath = "/cluster"
 
-// cluster is GET /cluster, how all nodes are, GET /cluster/safe-to-stop?node=NAME, and
-// POST /cluster/CHANGE?node=NAME, with a change of engine.ClusterChange.
+// cluster handles GET /cluster, GET /cluster/safe-to-stop?node=NAME and POST
+// /cluster/CHANGE?node=NAME (see engine.ClusterChange).
 func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 	what := strings.TrimPrefix(string(ctx.Path()), clusterPath)
 	node := string(ctx.QueryArgs().Peek("node"))
@@ -49,7 +49,6 @@ func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 	o.done(ctx, change, err)
 }
 
-// done answers with v, or with the error.
 func (o *Ops) done(ctx *fasthttp.RequestCtx, v any, err error) {
 	if err == nil {
 		o.json(ctx, fasthttp.StatusOK, v)

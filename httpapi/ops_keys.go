@@ -6,10 +6,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What operators make for who cannot get in.
+// Credential recovery endpoints.
 
-// signingKey is POST /signing-key: a new key signs bearer tokens from now on, and the tokens
-// that exist are no longer valid. Clients get new ones with their server keys.
+// signingKey handles POST /signing-key, rotating the key and so revoking all bearer tokens. API
+// keys stay valid.
 func (o *Ops) signingKey(ctx *fasthttp.RequestCtx) {
 	if !o.mayChange(ctx, "POST") {
 		return
@@ -22,8 +22,8 @@ func (o *Ops) signingKey(ctx *fasthttp.RequestCtx) {
 	o.json(ctx, fasthttp.StatusOK, map[string]bool{"changed": true})
 }
 
-// staffLink is POST /staff-link?email=ADDRESS: a link for a member of the team who cannot sign
-// in. With new=true it makes an owner.
+// staffLink handles POST /staff-link?email=ADDRESS, issuing a sign-in link. new=true creates an
+// owner.
 func (o *Ops) staffLink(ctx *fasthttp.RequestCtx) {
 	if !o.mayChange(ctx, "POST") {
 		return
@@ -37,7 +37,7 @@ func (o *Ops) staffLink(ctx *fasthttp.RequestCtx) {
 	o.json(ctx, fasthttp.StatusOK, link)
 }
 
-// accessKey is POST /access-key?name=NAME&role=ROLE: a server key for who has none.
+// accessKey handles POST /access-key?name=NAME&role=ROLE, creating an API key.
 func (o *Ops) accessKey(ctx *fasthttp.RequestCtx) {
 	if !o.mayChange(ctx, "POST") {
 		return

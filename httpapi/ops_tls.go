@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 )
 
-// Secure has the operators' port speak TLS, with this certificate. Only who shows one that the clients' authorities have
-// signed is let in, but for opsOpen; nil asks nobody for one. It is called before Serve.
+// Secure enables TLS. If clients is non-nil, all paths but /livez, /readyz and /metrics require a
+// client certificate signed by those CAs. Call it before Serve.
 func (o *Ops) Secure(certificate *certfiles.Pair, clients *certfiles.Authorities) {
 	o.secure, o.clients = certificate.Server(), clients
 	if clients == nil {
@@ -19,12 +19,13 @@ func (o *Ops) Secure(certificate *certfiles.Pair, clients *certfiles.Authorities
 	o.secure.GetConfigForClient = func(*tls.ClientHelloInfo) (*tls.Config, error) {
 		c := certificate.Server()
 		c.ClientAuth, c.ClientCAs = tls.VerifyClientCertIfGiven, clients.Newest() // probes have none
-		c.SessionTicketsDisabled = true                                           // a session would outlive its authority
+		// a resumed session would outlive its CA
+		c.SessionTicketsDisabled = true
 		return c, nil
 	}
 }
 
-// isKnown reports whether the client has shown a certificate, if it needs one.
+// isKnown reports whether any client certificate requirement is met.
 func (o *Ops) isKnown(ctx *fasthttp.RequestCtx, path string) bool {
 	if o.clients == nil || opsOpen[path] {
 		return true
@@ -33,7 +34,6 @@ func (o *Ops) isKnown(ctx *fasthttp.RequestCtx, path string) bool {
 	return state != nil && len(state.VerifiedChains) > 0
 }
 
-// opsConn is a connection of the operators' port with TLS on it.
 type opsConn struct {
 	*tls.Conn
 	below *trackedConn
@@ -46,7 +46,7 @@ func (o *Ops) wrap(c net.Conn) net.Conn {
 	return c
 }
 
-// Read implements net.Conn. Its first call shakes hands.
+// Read implements net.Conn. The first call performs the handshake.
 func (c *opsConn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if err != nil {

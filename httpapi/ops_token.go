@@ -8,12 +8,13 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// opsOpen are for probes and scrapers, which need no token.
+// opsOpen lists the unauthenticated paths.
 var opsOpen = map[string]bool{"/livez": true, "/readyz": true, "/metrics": true}
 
 type tokenSum [sha256.Size]byte
 
-// Guard lets in only who sends a token, but for opsOpen. An empty one lets everybody in.
+// Guard requires token on all paths but /livez, /readyz and /metrics. An empty token disables the
+// check.
 func (o *Ops) Guard(token string) {
 	if token == "" {
 		o.token.Store(nil)

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// putOrder is POST /v1/orders: create, or update by id or source id.
+// putOrder handles POST /v1/orders, upserting by ID or source ID.
 func putOrder(x *exchange) error {
 	req := new(wire.OrderPut)
 	if err := req.Decode(x.body); err != nil {
@@ -15,10 +15,10 @@ func putOrder(x *exchange) error {
 	return x.answer(x.server.engine.PutOrder(x.ctx, x.call, req))
 }
 
-// getOrder is GET /v1/orders/{orderId}.
+// getOrder handles GET /v1/orders/{orderId}.
 func getOrder(x *exchange) error { return readOne(x, x.server.engine.Order) }
 
-// updateOrder is PUT /v1/orders/{orderId}.
+// updateOrder handles PUT /v1/orders/{orderId}.
 func updateOrder(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -31,7 +31,7 @@ func updateOrder(x *exchange) error {
 	return x.answer(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
 }
 
-// changeOrder is POST /v1/orders/{orderId}/changes.
+// changeOrder handles POST /v1/orders/{orderId}/changes.
 func changeOrder(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -41,7 +41,8 @@ func changeOrder(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	if len(req.Redeemables.Value) > 0 && !x.call.Caller.May(staff.Redeem, staff.Change) { // an empty list only gives back
+	// an empty list only rolls back
+	if len(req.Redeemables.Value) > 0 && !x.call.Caller.May(staff.Redeem, staff.Change) {
 		return refuse(wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
 	}
 	q := x.query()
@@ -59,7 +60,7 @@ func changeOrder(x *exchange) error {
 	return x.write(out)
 }
 
-// listOrders is GET /v1/orders.
+// listOrders handles GET /v1/orders.
 func listOrders(x *exchange) error {
 	q := x.query()
 	find := engine.OrderQuery{
@@ -71,18 +72,18 @@ func listOrders(x *exchange) error {
 	return found(x, q, find, x.server.engine.Orders)
 }
 
-// listBeyondLimit is GET /v1/sold-beyond-limit.
+// listBeyondLimit handles GET /v1/sold-beyond-limit.
 func listBeyondLimit(x *exchange) error {
 	q := x.query()
 	find := engine.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
 	return found(x, q, find, x.server.engine.BeyondLimit)
 }
 
-// updateBeyondLimit is PUT /v1/sold-beyond-limit/{entryId}.
+// updateBeyondLimit handles PUT /v1/sold-beyond-limit/{entryId}.
 func updateBeyondLimit(x *exchange) error { return putOne(x, x.server.engine.UpdateBeyondLimit) }
 
-// setEarlierOrders is PUT /v1/customers/{customerId}/earlier-orders.
+// setEarlierOrders handles PUT /v1/customers/{customerId}/earlier-orders.
 func setEarlierOrders(x *exchange) error { return putOne(x, x.server.engine.SetEarlierOrders) }
 
-// trackEvent is POST /v1/events.
+// trackEvent handles POST /v1/events.
 func trackEvent(x *exchange) error { return answered(x, x.server.engine.TrackEvent) }

@@ -16,9 +16,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// codeParam returns the {code} of the path. The router matches the path as it was sent, so
-// %2F is a slash within a code and never between segments. The code is decoded here, exactly
-// once, and '+' stays a plus.
+// codeParam returns the {code} path parameter. The router matches raw paths, so %2F is never a
+// separator. The code is unescaped exactly once, preserving '+'.
 func (x *exchange) codeParam() (string, error) {
 	raw, _ := x.http.UserValue("code").(string)
 	code, err := url.PathUnescape(raw)
@@ -32,7 +31,6 @@ func (x *exchange) codeParam() (string, error) {
 // idParam returns the path's {…Id}: an id, a name or a source id.
 func (x *exchange) idParam() (string, error) { return x.pathParam(x.route.idName) }
 
-// pathParam returns a parameter of the path that is no code.
 func (x *exchange) pathParam(name string) (string, error) {
 	raw, _ := x.http.UserValue(name).(string)
 	id, err := url.PathUnescape(raw)
@@ -42,25 +40,22 @@ func (x *exchange) pathParam(name string) (string, error) {
 	if len(id) > wire.TextBytesMax {
 		return "", refuse(wire.KeyNotFound, "The ID is too long")
 	}
-	return id, nil // a copy: the router makes one of what it matched (H1)
+	return id, nil // the router already copied it (H1)
 }
 
-// query reads the parameters of a query string. The first mistake stays in err, and every
-// parameter that is read after it is empty. fasthttp has decoded the names, so
-// created_at%5Bafter%5D arrives as created_at[after].
+// query parses query parameters, whose names fasthttp has unescaped. The first error is sticky, and
+// later reads return zero values.
 type query struct {
 	args *fasthttp.Args
-	zone func() *time.Location // of the project: its days are those that a date names
+	zone func() *time.Location // project time zone, for bare dates
 	err  error
-	read []string // the parameters that the handler has asked for
-	// unread: there are filters, and err says that nothing here can be filtered. page, which
-	// reads them, takes it back.
+	read []string // parameters the handler has read
+	// unread means err is a provisional rejection of filters, cleared if the handler reads them.
 	unread bool
 }
 
-// query checks what holds for every query string. An unknown parameter is ignored like an
-// unknown field. It is refused if it is a filter that is not supported, or nearly the name of
-// one that is: a list that ignores a filter shows what the client wanted to leave out.
+// query validates the query string. Unknown parameters are ignored, except unsupported or
+// misspelled filters, which would silently widen a list.
 func (x *exchange) query() *query {
 	q := &query{args: x.http.QueryArgs(), zone: func() *time.Location { return x.server.engine.Zone(x.call) }}
 	x.asked = q
@@ -95,9 +90,8 @@ const mapParamsMax = 200
 // isRepeatable reports whether a parameter may occur several times.
 func isRepeatable(name string) bool { return name == "fix" || name == "map" }
 
-// nearFilter returns the parameter that a misspelt name was probably meant for, or "". Without
-// it a list would show the objects of all customers, and a redemption that was to be simulated
-// would be carried out.
+// nearFilter returns the parameter that name probably misspells, or "". Ignoring a typo could list
+// every customer's data or turn a dry run into a redemption.
 func nearFilter(name string) string {
 	filters := [...]string{"customer", "campaign", "campaign_id", "holder_id", "voucher", "code", "category", "status", "result", "order_id",
 		"created_at[after]", "created_at[before]", "updated_at[after]", "updated_at[before]", "operation", "dry", "now", "vouchers_count"}
@@ -112,7 +106,7 @@ func nearFilter(name string) string {
 	return ""
 }
 
-// unsupported refuses parameters that Voucherify has and this list has not.
+// unsupported rejects Voucherify parameters that this endpoint lacks.
 func (q *query) unsupported(names ...string) {
 	for _, name := range names {
 		if q.args.Has(name) {
@@ -156,7 +150,6 @@ func (q *query) texts(name string) (all []string) {
 	return all
 }
 
-// alsoCalled are parameters that mean the same where a list has the first.
 var alsoCalled = map[string][]string{
 	"customer": {"customer_id", "customer_source_id"},
 	"campaign": {"campaign_id", "campaign_name"},
@@ -165,14 +158,13 @@ var alsoCalled = map[string][]string{
 	"order_id": {"order_source_id"},
 }
 
-// narrowing are parameters by which some list is narrowed, here or at Voucherify.
+// narrowing lists parameters that filter some list, in Scrip or Voucherify.
 var narrowing = []string{"customer", "customer_id", "customer_source_id", "campaign", "campaign_id", "campaign_name", "campaign_type",
 	"voucher", "voucher_id", "voucher_code", "voucher_type", "code", "holder_id", "category", "category_id", "status", "result", "order_id",
 	"order_source_id", "source_id", "email", "name", "city", "segment_id", "product_id", "type", "active", "created_at[after]", "created_at[before]",
 	"start_date", "end_date", "from", "to", "rule", "related_object_id", "related_object_type", "is_available", "phone", "amount", "currency", "total_amount", "affordable_only", "key", "operation"}
 
-// ignored refuses a list that has not asked for a parameter which was to narrow it: it would show what
-// the client wanted to leave out.
+// ignored fails if a list handler did not read a filter parameter that the client sent.
 func (q *query) ignored() error {
 	if !slices.Contains(q.read, "limit") {
 		return nil
@@ -186,14 +178,14 @@ func (q *query) ignored() error {
 	return nil
 }
 
-// narrows reports a parameter that was to narrow a list: by its name, or since it is a field with a condition, as
-// created_at[gte] or where[status].
+// narrows reports whether name looks like a filter, including forms such as created_at[gte] and
+// where[status].
 func narrows(name string) bool {
 	return slices.Contains(narrowing, name) || slices.Contains(narrowing, singular(name)) ||
 		strings.ContainsAny(name, ".[") && !strings.HasSuffix(name, "[]") && !isFilter(name)
 }
 
-// singular is the name for a single thing: clients ask for several codes with codes, or code[].
+// singular maps names such as codes and code[] to code.
 func singular(name string) string {
 	name = strings.TrimSuffix(name, "[]")
 	if many, ok := strings.CutSuffix(name, "ies"); ok {
@@ -202,8 +194,7 @@ func singular(name string) string {
 	return strings.TrimSuffix(name, "s")
 }
 
-// number reads a whole number from low to high; without the parameter it is
-// fallback.
+// number parses an integer in [low, high], defaulting to fallback.
 func (q *query) number(name string, low, high, fallback int64) int64 {
 	given := q.text(name)
 	if given == "" {
@@ -217,7 +208,7 @@ func (q *query) number(name string, low, high, fallback int64) int64 {
 	return n
 }
 
-// oneOf reads one of the values, and names the nearest when it is none.
+// oneOf parses an enum, suggesting the nearest value on error.
 func (q *query) oneOf(name string, values ...string) string {
 	given := q.text(name)
 	if given == "" || slices.Contains(values, given) {
@@ -240,14 +231,13 @@ func (q *query) order(fields []string) string {
 	return q.oneOf("order", known...)
 }
 
-// instant reads a moment, or a day as its beginning.
+// instant parses a timestamp, or a date as the start of that day.
 func (q *query) instant(name string) wire.Time {
 	given := q.text(name)
 	if given == "" {
 		return 0
 	}
-	// In a query a bare '+' is a space. In an instant it can only have been the sign of an
-	// offset.
+	// An unescaped '+' in the UTC offset decodes as a space.
 	t, err := wire.ParseDay(strings.ReplaceAll(given, " ", "+"))
 	if err != nil {
 		q.fail(wire.KeyInvalidQueryParams, name, name+" must be a date or a timestamp like 2026-01-31T12:00:00Z")
@@ -264,8 +254,7 @@ func (q *query) created() (after, before wire.Time) {
 	return q.instant("created_at[after]"), q.instant("created_at[before]")
 }
 
-// byCursor refuses the number of a page where a list knows none: the first page would come again
-// and again.
+// byCursor rejects page numbers on cursor-only lists, which would repeat the first page forever.
 func (q *query) byCursor() {
 	if !q.isFirstPage() {
 		q.fail(wire.KeyInvalidQueryParams, "page", "This list does not support page. Set cursor to the next_cursor of the previous response")
@@ -277,7 +266,7 @@ func (q *query) isFirstPage() bool {
 	return page == "" || page == "1"
 }
 
-// wholeList answers with a list that has one page. Filters it takes where the caller has read them.
+// wholeList writes an unpaginated list. Filters are accepted only if the caller has read them.
 func wholeList[T any](x *exchange, q *query, read func() (*wire.List[T], error)) error {
 	if q.err != nil {
 		return q.err
@@ -292,8 +281,7 @@ func wholeList[T any](x *exchange, q *query, read func() (*wire.List[T], error))
 	return x.json(list)
 }
 
-// page reads which part of a list is wanted. fields are those beside created_at by which the
-// list can be sorted.
+// page parses pagination and filters. fields lists the sort keys besides created_at.
 func (q *query) page(fields ...string) engine.Page {
 	p := engine.Page{
 		Limit:  int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),

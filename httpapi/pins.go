@@ -14,19 +14,19 @@ import (
 type pinKeeper interface {
 	EndPINWait(ctx context.Context, c engine.Call, code string) (*wire.Voucher, error)
 	MayReadPINs(ctx context.Context, c engine.Call, job string) error
-	// PINsCSV writes the PINs that a job has drawn to w as it reads the codes.
+	// PINsCSV streams a job's generated PINs to w.
 	PINsCSV(ctx context.Context, c engine.Call, job string, w io.Writer) error
 }
 
 func pinRoutes() []route {
 	return []route{
-		// Its area is that of support, whom the owner of a card calls.
+		// Support handles locked-out cardholders.
 		{method: del, path: "/v1/vouchers/{code}/pin-wait", name: "vouchers.end_pin_wait", access: accessChange, area: staff.Goodwill, body: bodyNone, handle: endPINWait},
 		{method: get, path: "/v1/async-actions/{asyncActionId}/pins.csv", name: "async_actions.pins", access: accessRead, area: staff.Exports, body: bodyNone, handle: exportPINsCSV},
 	}
 }
 
-// endPINWait is DELETE /v1/vouchers/{code}/pin-wait.
+// endPINWait handles DELETE /v1/vouchers/{code}/pin-wait.
 func endPINWait(x *exchange) error {
 	code, err := x.codeParam()
 	if err != nil {
@@ -35,7 +35,7 @@ func endPINWait(x *exchange) error {
 	return x.answer(x.server.engine.EndPINWait(x.ctx, x.call, code))
 }
 
-// exportPINsCSV is GET /v1/async-actions/{asyncActionId}/pins.csv: the list for who prints the cards.
+// exportPINsCSV handles GET /v1/async-actions/{asyncActionId}/pins.csv, for card printers.
 func exportPINsCSV(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {

@@ -6,9 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// pools keep requests and answers of redemptions and validations for the next ones. A pair
-// goes back only when its handler returns normally: after a panic another goroutine may
-// still use it.
+// pools recycles request/response pairs. A pair is not returned after a panic, since another
+// goroutine may still use it.
 type pools struct {
 	redeem   sync.Pool // *redeemPair
 	validate sync.Pool // *validatePair
@@ -38,8 +37,7 @@ func fromPool[T any](pool *sync.Pool) *T {
 	return new(T)
 }
 
-// reset drops what the answer points to, and the strings of the request, which would keep
-// its whole body in the pool.
+// reset clears references, which would otherwise pin the request body in the pool.
 func (p *redeemPair) reset() {
 	p.req.Reset()
 	clear(p.out.Redemptions)

@@ -12,21 +12,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shop's customers see their offers and codes at /my. That page has a cookie, or in a frame of the
-// shop, which gets none, the token of a link. Either says who the customer is; nothing that the page
-// sends does.
+// The customer portal at /my identifies the customer only by a session cookie or, in a frame
+// without cookies, a link token.
 
 type portalKeeper interface {
 	PortalLink(ctx context.Context, c engine.Call, idOrSource string, req *wire.PortalLinkCreate) (*wire.PortalLink, error)
-	// PortalCaller does not keep its argument.
+	// PortalCaller must not retain its argument.
 	PortalCaller(token []byte) (engine.Caller, bool)
 	EnterPortal(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error)
 	CustomerDevice(email string) string
-	// SendsMail reports whether mails reach anybody.
+	// SendsMail reports whether email delivery is configured.
 	SendsMail() bool
 	SendPortalCode(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error)
 	PortalSession(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.PortalSession, error)
-	// LeavePortal ends the session, or everywhere all of the customer's.
+	// LeavePortal revokes this session, or all of the customer's if everywhere is set.
 	LeavePortal(ctx context.Context, c engine.Call, s engine.Shopper, everywhere bool) error
 	Wallet(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.Wallet, error)
 	Claim(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalClaim) (*wire.Publication, error)
@@ -41,7 +40,7 @@ type portalKeeper interface {
 
 const (
 	cookiePortal = "__Host-scrip-my"
-	// cookieCustomerDevice tells a browser that a customer has entered from.
+	// cookieCustomerDevice marks a browser from which a customer has signed in.
 	cookieCustomerDevice = "__Host-scrip-my-device"
 )
 
@@ -67,7 +66,7 @@ func portalRoutes() []route {
 	}
 }
 
-// authenticateCustomer finds who has entered. The header is for frames, which get no cookie.
+// authenticateCustomer checks the portal session. Frames get no cookie and use the header.
 func (x *exchange) authenticateCustomer() error {
 	h := &x.http.Request.Header
 	token := h.Peek(headerCustomerToken)
@@ -85,7 +84,7 @@ func (x *exchange) authenticateCustomer() error {
 	return nil
 }
 
-// ofPortal answers with what a method of the engine shows the customer.
+// ofPortal adapts an engine getter to a portal handler.
 func ofPortal[T any](show func(Engine, context.Context, engine.Call, engine.Shopper) (*T, error)) func(*exchange) error {
 	return func(x *exchange) error {
 		out, err := show(x.server.engine, x.ctx, x.call, x.shopper)
@@ -96,7 +95,7 @@ func ofPortal[T any](show func(Engine, context.Context, engine.Call, engine.Shop
 	}
 }
 
-// createPortalLink is POST /v1/customers/{customerId}/portal-link.
+// createPortalLink handles POST /v1/customers/{customerId}/portal-link.
 func createPortalLink(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -107,7 +106,7 @@ func createPortalLink(x *exchange) error {
 	})
 }
 
-// enterPortal is POST /portal/v1/session.
+// enterPortal handles POST /portal/v1/session.
 func enterPortal(x *exchange) error {
 	if err := x.onOwnPage(); err != nil {
 		return err
@@ -127,7 +126,7 @@ func enterPortal(x *exchange) error {
 	return x.json(session)
 }
 
-// sendPortalCode is POST /portal/v1/codes.
+// sendPortalCode handles POST /portal/v1/codes.
 func sendPortalCode(x *exchange) error {
 	if err := x.onOwnPage(); err != nil {
 		return err
@@ -137,12 +136,11 @@ func sendPortalCode(x *exchange) error {
 	})
 }
 
-// stranger is who has not entered yet.
 func (x *exchange) stranger() engine.Shopper {
 	return engine.Shopper{Network: x.network(), Device: string(x.http.Request.Header.Cookie(cookieCustomerDevice))}
 }
 
-// leavePortal is DELETE /portal/v1/session.
+// leavePortal handles DELETE /portal/v1/session.
 func leavePortal(x *exchange) error {
 	q := x.query()
 	everywhere := q.oneOf("everywhere", "true", "false") == "true"
@@ -156,14 +154,14 @@ func leavePortal(x *exchange) error {
 	return x.noContent()
 }
 
-// claim is POST /portal/v1/claims.
+// claim handles POST /portal/v1/claims.
 func claim(x *exchange) error {
 	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalClaim) (*wire.Publication, error) {
 		return x.server.engine.Claim(ctx, c, x.shopper, req)
 	})
 }
 
-// addCard is POST /portal/v1/cards.
+// addCard handles POST /portal/v1/cards.
 func addCard(x *exchange) error {
 	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalCardAdd) (*wire.IDRef, error) {
 		card, err := x.server.engine.AddCard(ctx, c, x.shopper, req)
@@ -172,12 +170,11 @@ func addCard(x *exchange) error {
 	})
 }
 
-// portalPage is the part of a list that a page of the customer shows.
 func (q *query) portalPage() engine.Page {
 	return engine.Page{Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)), Cursor: q.text("cursor")}
 }
 
-// portalHistory is GET /portal/v1/codes/{voucherId}/transactions.
+// portalHistory handles GET /portal/v1/codes/{voucherId}/transactions.
 func portalHistory(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -191,7 +188,7 @@ func portalHistory(x *exchange) error {
 	return x.answer(x.server.engine.PortalHistory(x.ctx, x.call, x.shopper, id, p))
 }
 
-// portalRedemptions is GET /portal/v1/redemptions.
+// portalRedemptions handles GET /portal/v1/redemptions.
 func portalRedemptions(x *exchange) error {
 	q := x.query()
 	p := q.portalPage()
@@ -201,7 +198,7 @@ func portalRedemptions(x *exchange) error {
 	return x.answer(x.server.engine.PortalRedemptions(x.ctx, x.call, x.shopper, p))
 }
 
-// deletePortalCustomer is DELETE /portal/v1/profile.
+// deletePortalCustomer handles DELETE /portal/v1/profile.
 func deletePortalCustomer(x *exchange) error {
 	if err := x.server.engine.DeletePortalCustomer(x.ctx, x.call, x.shopper); err != nil {
 		return err
@@ -210,7 +207,7 @@ func deletePortalCustomer(x *exchange) error {
 	return x.noContent()
 }
 
-// updatePortalConsents is PUT /portal/v1/consents.
+// updatePortalConsents handles PUT /portal/v1/consents.
 func updatePortalConsents(x *exchange) error {
 	said, err := x.saidConsents()
 	if err != nil {
@@ -219,7 +216,7 @@ func updatePortalConsents(x *exchange) error {
 	return x.done(x.server.engine.PortalConsents(x.ctx, x.call, x.shopper, said))
 }
 
-// exportPortal is GET /portal/v1/export: a file that the browser keeps.
+// exportPortal handles GET /portal/v1/export.
 func exportPortal(x *exchange) error {
 	out, err := x.server.engine.PortalExport(x.ctx, x.call, x.shopper)
 	if err != nil {

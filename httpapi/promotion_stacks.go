@@ -8,13 +8,13 @@ func deleteStack(x *exchange) error {
 	return deleteWithin(x, "stackId", x.server.engine.DeletePromotionStack)
 }
 
-// updateStack is PUT /v1/promotions/{campaignId}/stacks/{stackId}. After its answer every
-// redemption follows the change (P7).
+// updateStack handles PUT /v1/promotions/{campaignId}/stacks/{stackId}. All later redemptions see
+// the change (P7).
 func updateStack(x *exchange) error {
 	return putWithin(x, "stackId", x.server.engine.UpdatePromotionStack)
 }
 
-// listCampaignStacks is GET /v1/promotions/{campaignId}/stacks: all of them, on one page.
+// listCampaignStacks handles GET /v1/promotions/{campaignId}/stacks.
 func listCampaignStacks(x *exchange) error {
 	campaign, err := x.idParam()
 	if err != nil {
@@ -25,7 +25,7 @@ func listCampaignStacks(x *exchange) error {
 	})
 }
 
-// listStacks is GET /v1/promotions/stacks.
+// listStacks handles GET /v1/promotions/stacks.
 func listStacks(x *exchange) error {
 	q := x.query()
 	page := q.page("updated_at")

@@ -9,7 +9,7 @@ import (
 
 func createTier(x *exchange) error { return putOne(x, x.server.engine.CreatePromotionTier) }
 
-// listCampaignTiers is GET /v1/promotions/{campaignId}/tiers: all of them, on one page.
+// listCampaignTiers handles GET /v1/promotions/{campaignId}/tiers.
 func listCampaignTiers(x *exchange) error {
 	campaign, err := x.idParam()
 	if err != nil {
@@ -20,7 +20,7 @@ func listCampaignTiers(x *exchange) error {
 	})
 }
 
-// listTiers is GET /v1/promotions/tiers.
+// listTiers handles GET /v1/promotions/tiers.
 func listTiers(x *exchange) error {
 	q := x.query()
 	query := engine.TierQuery{Page: q.page("updated_at")}
@@ -30,14 +30,14 @@ func listTiers(x *exchange) error {
 	return found(x, q, query, x.server.engine.PromotionTiers)
 }
 
-// getTier is GET /v1/promotions/tiers/{promotionTierId}.
+// getTier handles GET /v1/promotions/tiers/{promotionTierId}.
 func getTier(x *exchange) error { return readOne(x, x.server.engine.PromotionTier) }
 
-// enableTier is POST /v1/promotions/tiers/{promotionTierId}/enable.
+// enableTier handles POST /v1/promotions/tiers/{promotionTierId}/enable.
 func enableTier(x *exchange) error { return switchTier(x, true) }
 
-// disableTier is POST /v1/promotions/tiers/{promotionTierId}/disable. After its answer no
-// redemption of the tier passes (P7).
+// disableTier handles POST /v1/promotions/tiers/{promotionTierId}/disable. No later redemption of
+// the tier succeeds (P7).
 func disableTier(x *exchange) error { return switchTier(x, false) }
 
 func switchTier(x *exchange, on bool) error {
@@ -46,12 +46,12 @@ func switchTier(x *exchange, on bool) error {
 	})
 }
 
-// updateTier is PUT /v1/promotions/tiers/{promotionTierId}. After its answer every redemption
-// follows the change (P7).
+// updateTier handles PUT /v1/promotions/tiers/{promotionTierId}. All later redemptions see the
+// change (P7).
 func updateTier(x *exchange) error { return putOne(x, x.server.engine.UpdatePromotionTier) }
 func deleteTier(x *exchange) error { return deleteOne(x, x.server.engine.DeletePromotionTier) }
 
-// redeemTier is POST /v1/promotions/tiers/{promotionTierId}/redemption, which older clients call.
+// redeemTier handles the legacy POST /v1/promotions/tiers/{promotionTierId}/redemption.
 func redeemTier(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -60,7 +60,7 @@ func redeemTier(x *exchange) error {
 	return redeemNamed(x, wire.ObjectPromotionTier, id)
 }
 
-// validatePromotions is POST /v1/promotions/validation: which tiers apply to an order.
+// validatePromotions handles POST /v1/promotions/validation.
 func validatePromotions(x *exchange) error {
 	var req wire.RedeemRequest
 	if err := req.DecodeCart(x.body); err != nil {
@@ -72,7 +72,7 @@ func validatePromotions(x *exchange) error {
 	return x.answer(x.server.engine.ValidatePromotions(x.ctx, x.call, &req))
 }
 
-// validateTier is the older POST /v1/promotions/tiers/{promotionTierId}/validation.
+// validateTier handles the legacy POST /v1/promotions/tiers/{promotionTierId}/validation.
 func validateTier(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {

@@ -17,22 +17,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Provider is a service that knows the people of a company (OpenID Connect). It says who somebody is,
-// and the groups that it knows her in say what she may do.
+// Provider configures single sign-on with OpenID Connect. A user's groups determine their role.
 type Provider struct {
 	Issuer, ClientID, ClientSecret string
-	// Name is what the sign-in page calls it.
+	// Name is shown on the sign-in page.
 	Name string
 	// PublicURL is the address of this server for browsers.
 	PublicURL string
-	// Scopes are asked for beside openid.
+	// Scopes are requested in addition to openid.
 	Scopes []string
-	// GroupsClaim is the claim that has the groups, and Roles the role of each group.
+	// GroupsClaim names the claim that lists groups. Roles maps groups to roles.
 	GroupsClaim string
 	Roles       map[string]staff.Role
 }
 
-// provider finds out what a Provider can do when somebody signs in first, and keeps it.
+// provider caches OIDC discovery, which runs at the first sign-in.
 type provider struct {
 	Provider
 	client *http.Client
@@ -42,13 +41,11 @@ type provider struct {
 }
 
 const (
-	// cookieProvider keeps what ties an answer of the provider to the browser that has asked.
+	// cookieProvider binds the callback to the browser that started the sign-in.
 	cookieProvider = "__Host-scrip-provider"
 	providerLasts  = 10 * time.Minute
-	// providerMax is how long the provider may take to answer a question.
-	providerMax = 5 * time.Second
-	// arrival is the page of the console that the provider sends people back to.
-	arrival = "/console/entered"
+	providerMax    = 5 * time.Second
+	arrival        = "/console/entered"
 )
 
 func newProvider(p *Provider) *provider {
@@ -58,7 +55,6 @@ func newProvider(p *Provider) *provider {
 	return &provider{Provider: *p, client: &http.Client{Timeout: providerMax}}
 }
 
-// config asks the provider how it is spoken to, unless that is known.
 func (p *provider) config(ctx context.Context) (*oidc.Provider, *oauth2.Config, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -73,7 +69,7 @@ func (p *provider) config(ctx context.Context) (*oidc.Provider, *oauth2.Config, 
 		RedirectURL: strings.TrimSuffix(p.PublicURL, "/") + arrival, Scopes: append([]string{oidc.ScopeOpenID}, p.Scopes...)}, nil
 }
 
-// beginProvider is POST /staff/v1/provider: where somebody signs in.
+// beginProvider handles POST /staff/v1/provider, returning the authorization URL.
 func beginProvider(x *exchange) error {
 	if err := x.onOwnPage(); err != nil {
 		return err
@@ -91,11 +87,11 @@ func beginProvider(x *exchange) error {
 	return x.json(&wire.StaffProvider{Object: "staff_provider", URL: config.AuthCodeURL(state, oidc.Nonce(nonce), oauth2.S256ChallengeOption(verifier))})
 }
 
-// enterByProvider is POST /staff/v1/provider/session: somebody comes back from the provider.
+// enterByProvider handles POST /staff/v1/provider/session, the OIDC callback.
 func enterByProvider(x *exchange) error {
 	return enter(x, func(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffProviderEnter) (*engine.Entry, error) {
 		kept := strings.Split(string(x.http.Request.Header.Cookie(cookieProvider)), ".")
-		x.setCookie(cookieProvider, "", 0) // it opens once
+		x.setCookie(cookieProvider, "", 0) // single use
 		p := x.server.provider.Load()
 		if p == nil || len(kept) != 3 || subtle.ConstantTimeCompare([]byte(kept[0]), []byte(req.State)) != 1 {
 			return nil, refuse(wire.KeyUnauthorized, "The sign-in expired or was started in another browser: sign in again")
@@ -111,13 +107,13 @@ func enterByProvider(x *exchange) error {
 	})
 }
 
-// providerFailed tells an operator what went wrong, and whoever signs in to try again.
+// providerFailed logs err and returns a generic retryable error.
 func (x *exchange) providerFailed(p *provider, err error) error {
 	x.server.log.Warn("single sign-on failed", "issuer", p.Issuer, "error", err)
 	return refuse(wire.KeyUnavailable, "The identity provider returned an unexpected response; see the server log")
 }
 
-// identify redeems the code of the provider, and reads who has signed in there.
+// identify exchanges the authorization code for a verified identity.
 func (p *provider) identify(ctx context.Context, code, nonce, verifier string) (*engine.Identity, error) {
 	ctx = oidc.ClientContext(ctx, p.client)
 	known, config, err := p.config(ctx)
@@ -153,7 +149,7 @@ func (p *provider) identify(ctx context.Context, code, nonce, verifier string) (
 	return who, nil
 }
 
-// addUserInfo adds the claims that the provider tells only where it is asked for them (OpenID Connect Core, 5.4).
+// addUserInfo fills in missing claims from the UserInfo endpoint (OpenID Connect Core, 5.4).
 func addUserInfo(ctx context.Context, known *oidc.Provider, token *oauth2.Token, subject string, claims map[string]any) error {
 	if known.UserInfoEndpoint() == "" {
 		return nil
@@ -177,8 +173,8 @@ func addUserInfo(ctx context.Context, known *oidc.Provider, token *oauth2.Token,
 	return nil
 }
 
-// verified says whether the provider may be believed about the e-mail address. Some say nothing, since all
-// addresses are their own; some write a text for a truth value.
+// verified interprets email_verified. Some providers omit it because they own all addresses, and
+// some send a string.
 func verified(said any) bool {
 	switch said := said.(type) {
 	case nil:
@@ -191,13 +187,13 @@ func verified(said any) bool {
 	return false
 }
 
-// tooManyGroups reports that Entra ID names a place in place of the groups, as it does beyond 200.
+// tooManyGroups detects Entra ID's overage claim, sent for more than 200 groups.
 func tooManyGroups(claims map[string]any, groups string) bool {
 	elsewhere, _ := claims["_claim_names"].(map[string]any)
 	return claims[groups] == nil && (elsewhere[groups] != nil || claims["hasgroups"] != nil)
 }
 
-// read finds the e-mail address, the name and the role in what the provider says.
+// read extracts the email address, name and role from claims.
 func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
 	email, _ := claims["email"].(string)
 	name, _ := claims["name"].(string)
@@ -214,7 +210,7 @@ func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
 	}
 	for _, one := range groups {
 		group, _ := one.(string)
-		if r := p.Roles[group]; r != 0 && (role == 0 || r < role) { // the first in the table may do the most
+		if r := p.Roles[group]; r != 0 && (role == 0 || r < role) { // lower roles are more privileged
 			role = r
 		}
 	}

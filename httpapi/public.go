@@ -10,18 +10,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Pages in shoppers' browsers call /client/v1 with a public key, which everybody can read in
-// the page. crossorigin.go lets them do so from the sites that the project names.
+// Browsers call /client/v1 from the project's allowed origins, with a public key that is not
+// secret.
 
-// clientPath begins the paths for public keys.
 const clientPath = "/client/"
 
-// refusalStep evens out how long refusals take, so that their time does not tell a code that
-// exists from one that does not. It is far more than a validation takes, and nobody notices
-// it. A refusal that took longer waits for the next multiple.
+// refusalStep quantizes the latency of declines so that timing does not reveal whether a code
+// exists. It far exceeds validation time but is imperceptible.
 const refusalStep = 20 * time.Millisecond
 
-// authenticatePublic checks a public key and the site whose page sends it.
+// authenticatePublic checks the public key and the origin.
 func (x *exchange) authenticatePublic() error {
 	h := &x.http.Request.Header
 	appID, token := h.Peek("X-Client-Application-Id"), h.Peek("X-Client-Token")
@@ -33,7 +31,8 @@ func (x *exchange) authenticatePublic() error {
 		return x.server.unknown(appID)
 	}
 	origin := h.Peek(fasthttp.HeaderOrigin)
-	sameSite := len(origin) == 0 && bytes.Equal(h.Peek("Sec-Fetch-Site"), []byte("same-origin")) // then browsers name none
+	// browsers omit Origin in this case
+	sameSite := len(origin) == 0 && bytes.Equal(h.Peek("Sec-Fetch-Site"), []byte("same-origin"))
 	if !sameSite && !x.server.engine.OriginAllowed(caller.Project, origin) {
 		x.server.engine.Denied(nil, caller)
 		return refuseField(wire.KeyForbidden, fasthttp.HeaderOrigin, "This origin is not allowed for the project's public keys")
@@ -43,12 +42,12 @@ func (x *exchange) authenticatePublic() error {
 	return nil
 }
 
-// evenOut waits until it is time to answer a refusal.
+// evenOut delays a declined public request to a multiple of refusalStep.
 func (x *exchange) evenOut() {
 	if !x.refused && (x.route.access != accessClient || x.http.Response.StatusCode() < 400) {
 		return
 	}
-	x.leave() // it works on nothing any more
+	x.leave() // hold no slot while sleeping
 	next := time.NewTimer(refusalStep - time.Since(x.started)%refusalStep)
 	defer next.Stop()
 	select {
@@ -57,7 +56,7 @@ func (x *exchange) evenOut() {
 	}
 }
 
-// publicValidate is POST /client/v1/validations.
+// publicValidate handles POST /client/v1/validations.
 func publicValidate(x *exchange) error {
 	var req wire.RedeemRequest
 	if err := req.Decode(x.body); err != nil {
@@ -74,8 +73,7 @@ func publicValidate(x *exchange) error {
 	return x.write(&out)
 }
 
-// publicValidateVoucher is GET /client/v1/validate, the call of the library for browsers. All
-// that it has to say stands in the query.
+// publicValidateVoucher handles the browser SDK's GET /client/v1/validate.
 func publicValidateVoucher(x *exchange) error {
 	code, body, err := x.queryBody()
 	if err != nil {
@@ -99,8 +97,8 @@ func publicValidateVoucher(x *exchange) error {
 	return x.write(out)
 }
 
-// publicValidatePromotions is GET /client/v1/promotions/validation, which the library for
-// browsers calls when there is no code.
+// publicValidatePromotions handles GET /client/v1/promotions/validation, which the browser SDK
+// calls without a code.
 func publicValidatePromotions(x *exchange) error {
 	_, body, err := x.queryBody()
 	if err != nil {
@@ -116,7 +114,7 @@ func publicValidatePromotions(x *exchange) error {
 	return x.answer(x.server.engine.PublicValidatePromotions(x.ctx, x.call, x.shopper, &req))
 }
 
-// publicRedeem is POST /client/v1/redemptions.
+// publicRedeem handles POST /client/v1/redemptions.
 func publicRedeem(x *exchange) error {
 	pair := new(redeemPair)
 	if err := pair.req.Decode(x.body); err != nil {
@@ -128,7 +126,7 @@ func publicRedeem(x *exchange) error {
 	return x.write(&pair.out)
 }
 
-// publicRedeemVoucher is the older POST /client/v1/redeem?code=….
+// publicRedeemVoucher handles the legacy POST /client/v1/redeem.
 func publicRedeemVoucher(x *exchange) error {
 	code := string(x.http.QueryArgs().Peek("code"))
 	if code == "" {
@@ -164,13 +162,13 @@ func (x *exchange) redeemPublic(pair *redeemPair) error {
 	return nil
 }
 
-// createCustomerToken is POST /v1/customers/{customerId}/token.
+// createCustomerToken handles POST /v1/customers/{customerId}/token.
 func createCustomerToken(x *exchange) error { return putOne(x, x.server.engine.CustomerToken) }
 
-// listGuessers is GET /v1/guessers.
+// listGuessers handles GET /v1/guessers.
 func listGuessers(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.Guesser], error) { return x.server.engine.Guessers(x.ctx, x.call) })
 }
 
-// forgetGuesser is DELETE /v1/guessers/{guesserId}.
+// forgetGuesser handles DELETE /v1/guessers/{guesserId}.
 func forgetGuesser(x *exchange) error { return deleteOne(x, x.server.engine.ForgetGuesser) }

@@ -5,7 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// publish is POST /v1/publications, and the older POST /v1/vouchers/publish.
+// publish handles POST /v1/publications and the legacy POST /v1/vouchers/publish.
 func publish(x *exchange) error {
 	req, err := decode[wire.PublicationCreate](x)
 	if err != nil {
@@ -14,7 +14,7 @@ func publish(x *exchange) error {
 	return x.publish(req)
 }
 
-// publishByQuery is GET /v1/publications/create: the same with the body in the query, as
+// publishByQuery handles GET /v1/publications/create, with a query such as
 // customer[source_id]=ann&campaign[name]=spring.
 func publishByQuery(x *exchange) error {
 	body, err := queryObject(x.http.QueryArgs(), "customer", "campaign", "voucher", "source_id", "channel", "metadata")
@@ -39,10 +39,10 @@ func (x *exchange) publish(req *wire.PublicationCreate) error {
 	return x.answer(x.server.engine.Publish(x.ctx, x.call, req))
 }
 
-// voucherTypes are the types of codes by their names in the parameter voucher_type.
+// voucherTypes maps voucher_type parameter values to voucher types.
 var voucherTypes = map[string]string{"discount": wire.VoucherDiscount, "gift": wire.VoucherGift, "loyalty": wire.VoucherLoyalty, "lucky_draw": "LUCKY_DRAW"}
 
-// listPublications is GET /v1/publications.
+// listPublications handles GET /v1/publications.
 func listPublications(x *exchange) error {
 	q := x.query()
 	find := engine.PublicationQuery{
@@ -58,8 +58,7 @@ func listPublications(x *exchange) error {
 	return x.publications(q, &find)
 }
 
-// listVoucherPublications is GET /v1/vouchers/{code}/publications, whose address stands in
-// every voucher.
+// listVoucherPublications handles GET /v1/vouchers/{code}/publications, linked from every voucher.
 func listVoucherPublications(x *exchange) error {
 	code, err := x.codeParam()
 	if err != nil {
@@ -76,7 +75,7 @@ func (x *exchange) publications(q *query, find *engine.PublicationQuery) error {
 	return x.answer(x.server.engine.Publications(x.ctx, x.call, *find))
 }
 
-// listRedeemables is GET /v1/customers/{customerId}/redeemables: the customer's wallet.
+// listRedeemables handles GET /v1/customers/{customerId}/redeemables.
 func listRedeemables(x *exchange) error {
 	q := x.query()
 	find := engine.WalletQuery{Page: q.pageAfterID("id"), Campaign: q.text("campaign")}
@@ -84,7 +83,7 @@ func listRedeemables(x *exchange) error {
 	return foundWithin(x, q, find, x.server.engine.Redeemables)
 }
 
-// listActivities is GET /v1/customers/{customerId}/activities, and …/activity.
+// listActivities handles GET /v1/customers/{customerId}/activities and …/activity.
 func listActivities(x *exchange) error {
 	q := x.query()
 	find := engine.ActivityQuery{Page: q.pageAfterID("id"), Type: q.text("type"), Campaign: q.text("campaign_id"),
@@ -93,8 +92,7 @@ func listActivities(x *exchange) error {
 	return foundWithin(x, q, find, x.server.engine.Activities)
 }
 
-// pageAfterID is page where the parameter of the next one is starting_after_id. It is the cursor
-// here.
+// pageAfterID is like page but accepts starting_after_id as the cursor.
 func (q *query) pageAfterID(unsupported ...string) engine.Page {
 	page := q.page(unsupported...)
 	if after := q.text("starting_after_id"); after != "" {

@@ -2,7 +2,7 @@ package httpapi
 
 import "github.com/scrip-engine/scrip/wire"
 
-// qualify is POST /v1/qualifications: what a customer may use on an order.
+// qualify handles POST /v1/qualifications.
 func qualify(x *exchange) error {
 	found, err := qualified(x, "")
 	if err != nil {
@@ -11,10 +11,10 @@ func qualify(x *exchange) error {
 	return x.write(found)
 }
 
-// qualifyVouchers is POST /v1/vouchers/qualification, which older clients call.
+// qualifyVouchers handles the legacy POST /v1/vouchers/qualification.
 func qualifyVouchers(x *exchange) error { return qualifyOlder(x, wire.ScenarioWallet) }
 
-// qualifyCampaigns is POST /v1/campaigns/qualification, which older clients call.
+// qualifyCampaigns handles the legacy POST /v1/campaigns/qualification.
 func qualifyCampaigns(x *exchange) error { return qualifyOlder(x, wire.ScenarioCampaigns) }
 
 func qualifyOlder(x *exchange, scenario string) error {
@@ -25,7 +25,8 @@ func qualifyOlder(x *exchange, scenario string) error {
 	return x.write(&found.Redeemables)
 }
 
-// qualified asks the engine. A scenario of the path wins, and its answer is one long page.
+// qualified runs the request. A non-empty scenario overrides the body's and uses the maximum page
+// size.
 func qualified(x *exchange, scenario string) (*wire.Qualification, error) {
 	req := new(wire.QualificationRequest)
 	if err := req.Decode(x.body); err != nil {

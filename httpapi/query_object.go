@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// queryObject writes the parameters with the names as one JSON object: a[b]=1 is {"a":{"b":"1"}}.
-// A value may be an object in JSON itself.
+// queryObject converts the named parameters to JSON: a[b]=1 becomes {"a":{"b":"1"}}. A value may
+// itself be a JSON object.
 func queryObject(args *fasthttp.Args, names ...string) ([]byte, error) {
 	root := map[string]any{}
 	for rawKey, value := range args.All() {

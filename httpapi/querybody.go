@@ -10,8 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// queryField says where a parameter of GET /client/v1/validate stands in the body of a
-// validation.
+// queryFields maps GET /client/v1/validate parameters to paths in a validation body.
 var queryFields = map[string][]string{
 	"amount": {"order", "amount"}, "item": {"order", "items"}, "order": {"order"},
 	"customer": {"customer"}, "metadata": {"metadata"}, "tracking_id": {"tracking_id"},
@@ -20,14 +19,14 @@ var queryFields = map[string][]string{
 	"gift": {"gift"}, "reward": {"reward"},
 }
 
-// queryNumbers are fields whose numbers arrive as text, like all of a query.
+// queryNumbers lists the fields to convert to numbers.
 var queryNumbers = []string{"amount", "quantity", "price", "ttl", "credits", "points", "count"}
 
 // queryDepthMax is the deepest field: order[items][0][metadata][size].
 const queryDepthMax = 6
 
-// queryBody reads a validation out of the query: item[0][product_id]=… becomes a line of the
-// order. The library for browsers writes "undefined" and "null" where it has no value.
+// queryBody builds a validation body from parameters such as item[0][product_id]. The browser SDK
+// sends "undefined" or "null" for missing values.
 func (x *exchange) queryBody() (code string, body []byte, err error) {
 	root := map[string]any{}
 	code = string(x.http.QueryArgs().Peek("code"))
@@ -76,7 +75,7 @@ func putField(into map[string]any, path []string, value string) bool {
 	return true
 }
 
-// listed makes a list of every object whose names are numbers.
+// listed recursively converts objects with only numeric keys to arrays.
 func listed(object map[string]any) any {
 	var numbers []int
 	for name, value := range object {

@@ -8,20 +8,20 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Load balancers ask GET /readyz on the port of the API whether to send requests here. It asks for no key and
-// gives no reasons: those are on the operators' port. It is no request of a client. So it counts against no limit,
-// and is answered when the server is full: else a load balancer would take the busiest node out, and then the next.
+// GET /readyz on the API port is for load balancers. It is unauthenticated and omits reasons, which
+// the ops port has. It bypasses all limits; otherwise a load balancer would eject busy nodes one
+// after another.
 
 const readyPath = "/readyz"
 
 const (
-	// probesMax is how many connections may ask beyond the limits of connections: those of some load balancers.
+	// probesMax is the number of probe connections allowed over the connection limits.
 	probesMax = 16
-	// probeWait is for the header on such a connection. Whoever sends something else has sent it by then, too.
+	// probeWait is the header timeout on those connections.
 	probeWait = time.Second
 )
 
-// beside answers readyPath before anything of a request is counted.
+// beside serves readyPath ahead of admission control.
 func (s *Server) beside(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		if (ctx.IsGet() || ctx.IsHead()) && string(ctx.Request.URI().PathOriginal()) == readyPath {
@@ -48,19 +48,19 @@ func (s *Server) ready(ctx *fasthttp.RequestCtx) {
 	}
 }
 
-// answerProbe answers a connection beyond the limits, if it asks for readyPath. ok is false where there are too many
-// of those, too, or it asks for something else.
+// answerProbe serves readyPath on an over-limit connection. It returns false for other requests or
+// if probesMax is reached.
 func (s *Server) answerProbe(conn net.Conn) (ok bool) {
 	t := trackedOf(conn)
 	if t == nil || !s.conns.addProbe(conn) {
 		return false
 	}
 	defer s.conns.remove(conn)
-	t.active.Store(true) // before leaving is read: a stop waits for it
+	t.active.Store(true) // before loading Server.leaving, so Drain waits
 	s.conns.closeReadIfStopping(conn)
 	buf := s.getBuffer()
 	defer s.putBuffer(buf)
-	_ = conn.SetReadDeadline(time.Now().Add(probeWait)) // fails if it is closed, as what follows
+	_ = conn.SetReadDeadline(time.Now().Add(probeWait)) // if closed, the read fails too
 	n := 0
 	for n < headerBytesMax && !headerEnds(buf.in[:n]) {
 		got, err := conn.Read(buf.in[n:headerBytesMax])

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// redeem is POST /v1/redemptions.
+// redeem handles POST /v1/redemptions.
 func redeem(x *exchange) error {
 	x.pair = fromPool[redeemPair](&x.server.pools.redeem)
 	err := x.pair.req.Decode(x.body)
@@ -32,7 +32,7 @@ func redeem(x *exchange) error {
 	return x.redeemed(err)
 }
 
-// redeemed answers a redemption, and gives its memory back.
+// redeemed writes the redemption response and recycles x.pair.
 func (x *exchange) redeemed(err error) error {
 	pair := x.pair
 	if err == nil {
@@ -47,8 +47,8 @@ func (x *exchange) redeemed(err error) error {
 	return err
 }
 
-// showKey puts the idempotency key into the answer. Later answers do not have it: the engine
-// keeps only a hash. In a stack the key is the parent's.
+// showKey adds the idempotency key to the response, on the parent for a stack. Later reads lack it,
+// since the engine stores only a hash.
 func (p *redeemPair) showKey(key string) {
 	if p.out.Parent != nil {
 		p.out.Parent.IdempotencyKey = key
@@ -59,7 +59,7 @@ func (p *redeemPair) showKey(key string) {
 	}
 }
 
-// validate is POST /v1/validations. A refusal is a 200 with valid: false.
+// validate handles POST /v1/validations. A decline is a 200 with valid: false.
 func validate(x *exchange) error {
 	pool := &x.server.pools.validate
 	pair := fromPool[validatePair](pool)
@@ -84,7 +84,7 @@ func validate(x *exchange) error {
 	return err
 }
 
-// explain is POST /v1/explain.
+// explain handles POST /v1/explain.
 func explain(x *exchange) error {
 	var req wire.ExplainRequest
 	if err := req.Decode(x.body); err != nil {
@@ -96,7 +96,8 @@ func explain(x *exchange) error {
 	return x.answer(x.server.engine.Explain(x.ctx, x.call, &req))
 }
 
-// getProspect is GET /v1/prospects/{offerId}: what would refuse a code, whatever is bought.
+// getProspect handles GET /v1/prospects/{offerId}, reporting decline reasons that apply to any
+// order.
 func getProspect(x *exchange) error {
 	q := x.query()
 	customer := q.text("customer")
@@ -108,15 +109,14 @@ func getProspect(x *exchange) error {
 	})
 }
 
-// find is POST /v1/find: a text that may be a code stands in no address.
+// find handles POST /v1/find. POST keeps codes out of URLs.
 func find(x *exchange) error {
 	return answered(x, func(ctx context.Context, c engine.Call, req *wire.FindRequest) (*wire.List[wire.Found], error) {
 		return x.server.engine.Find(ctx, c, req.Text)
 	})
 }
 
-// redeemVoucher is the older POST /v1/vouchers/{code}/redemption: the code in
-// the path, and the redemption itself as the answer.
+// redeemVoucher handles the legacy POST /v1/vouchers/{code}/redemption.
 func redeemVoucher(x *exchange) error {
 	code, err := x.codeParam()
 	if err != nil {
@@ -125,7 +125,7 @@ func redeemVoucher(x *exchange) error {
 	return redeemNamed(x, wire.ObjectVoucher, code)
 }
 
-// redeemNamed redeems what the path names.
+// redeemNamed redeems the object in the path and returns a bare redemption.
 func redeemNamed(x *exchange, object, id string) error {
 	pair := new(redeemPair)
 	if err := pair.req.DecodeForA(object, id, x.body); err != nil {
@@ -153,8 +153,7 @@ func redeemNamed(x *exchange, object, id string) error {
 	return x.writePreferred(&pair.out.Redemptions[0])
 }
 
-// queryTracking takes tracking_id from the query when the body has none: that is
-// where the older calls of the SDKs put it.
+// queryTracking falls back to the query's tracking_id, which legacy SDK calls use.
 func queryTracking(x *exchange, trackingID *string, key string) error {
 	q := x.query()
 	given := q.text("tracking_id")
@@ -168,8 +167,7 @@ func queryTracking(x *exchange, trackingID *string, key string) error {
 	return nil
 }
 
-// querySimulation takes dry and now from the query, so that a request can be simulated with
-// its body as it is.
+// querySimulation reads dry and now from the query, so a body can be simulated unchanged.
 func querySimulation(x *exchange, req *wire.RedeemRequest) error {
 	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no query
 		return nil
@@ -180,8 +178,7 @@ func querySimulation(x *exchange, req *wire.RedeemRequest) error {
 	return q.err
 }
 
-// refuseSimulation is for requests that cannot be simulated: with dry=true they are refused,
-// and nothing happens.
+// refuseSimulation rejects dry=true on endpoints without a dry run.
 func refuseSimulation(x *exchange) error {
 	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no query
 		return nil
@@ -193,7 +190,7 @@ func refuseSimulation(x *exchange) error {
 	return q.err
 }
 
-// validateVoucher is the older POST /v1/vouchers/{code}/validate.
+// validateVoucher handles the legacy POST /v1/vouchers/{code}/validate.
 func validateVoucher(x *exchange) error {
 	code, err := x.codeParam()
 	if err != nil {
@@ -223,7 +220,7 @@ func validateVoucher(x *exchange) error {
 	return x.write(out)
 }
 
-// rollbackBody reads a rollback, of which the SDK sends a part in the query.
+// rollbackBody parses a rollback request, including fields the SDK sends in the query.
 func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error) {
 	if id, err = x.idParam(); err != nil {
 		return "", nil, err
@@ -231,7 +228,7 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 	if err := refuseSimulation(x); err != nil {
 		return "", nil, err
 	}
-	if x.http.QueryArgs().Has("amount") { // else all would be given back
+	if x.http.QueryArgs().Has("amount") { // ignoring it would refund everything
 		return "", nil, refuseField(wire.KeyInvalidRollbackParams, "amount", "amount must be sent in the body, not in the URL")
 	}
 	req = new(wire.RollbackRequest)
@@ -245,7 +242,7 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 	return id, req, queryTracking(x, &req.TrackingID, wire.KeyInvalidRollbackParams)
 }
 
-// rollBackOne is POST /v1/redemptions/{redemptionId}/rollback.
+// rollBackOne handles POST /v1/redemptions/{redemptionId}/rollback.
 func rollBackOne(x *exchange) error {
 	id, req, err := rollbackBody(x)
 	if err != nil {
@@ -261,8 +258,8 @@ func rollBackOne(x *exchange) error {
 	return x.write(done)
 }
 
-// rollBackAll is POST /v1/redemptions/{redemptionId}/rollbacks. The key is shown on the
-// parent, or on the rollback if a single redemption has no parent.
+// rollBackAll handles POST /v1/redemptions/{redemptionId}/rollbacks. The idempotency key is echoed
+// on the parent, if any.
 func rollBackAll(x *exchange) error {
 	id, req, err := rollbackBody(x)
 	if err != nil {
@@ -285,7 +282,7 @@ func rollBackAll(x *exchange) error {
 	return x.write(done)
 }
 
-// returnGoods is POST /v1/redemptions/{redemptionId}/returns.
+// returnGoods handles POST /v1/redemptions/{redemptionId}/returns.
 func returnGoods(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -312,11 +309,11 @@ func returnGoods(x *exchange) error {
 	return x.json(done)
 }
 
-// getRedemption is GET /v1/redemptions/{redemptionId}.
+// getRedemption handles GET /v1/redemptions/{redemptionId}.
 func getRedemption(x *exchange) error { return readOne(x, x.server.engine.Redemption) }
 
-// listRedemptions is GET /v1/redemptions. The parameter order sorts the list, as in
-// Voucherify; order_id is the order of a shop, by its id or source id.
+// listRedemptions handles GET /v1/redemptions. As in Voucherify, order is the sort key; order_id
+// filters by order ID or source ID.
 func listRedemptions(x *exchange) error {
 	q := x.query()
 	q.unsupported("campaign_type", "ids")
@@ -335,7 +332,7 @@ func listRedemptions(x *exchange) error {
 	return found(x, q, find, x.server.engine.Redemptions)
 }
 
-// listVoucherRedemptions is GET /v1/vouchers/{code}/redemption.
+// listVoucherRedemptions handles GET /v1/vouchers/{code}/redemption.
 func listVoucherRedemptions(x *exchange) error {
 	return listOfCode(x, x.server.engine.VoucherRedemptions)
 }

@@ -7,15 +7,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// referralKeeper knows who has to do with a referral code. The program may be "".
+// referralKeeper manages referrers and referees. program may be empty.
 type referralKeeper interface {
 	ReferralHolders(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.ReferralHolder], error)
 	AddReferees(ctx context.Context, c engine.Call, program, codeOrID string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error)
 	RemoveReferee(ctx context.Context, c engine.Call, program, codeOrID, holder string) error
 }
 
-// Who has a referral code, and whom it has brought. Each path has two forms, one with the program and
-// one without.
+// Referral paths exist with and without the program.
 
 func listReferralHolders(x *exchange) error { return listOfMember(x, x.server.engine.ReferralHolders) }
 

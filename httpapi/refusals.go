@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// listRefusals is GET /v1/refusals.
+// listRefusals handles GET /v1/refusals.
 func listRefusals(x *exchange) error {
 	q := x.query()
 	find := engine.RefusalQuery{
@@ -24,7 +24,7 @@ func listRefusals(x *exchange) error {
 	return found(x, q, find, x.server.engine.Refusals)
 }
 
-// countRefusals is GET /v1/refusals/counts.
+// countRefusals handles GET /v1/refusals/counts.
 func countRefusals(x *exchange) error {
 	q := x.query()
 	find := engine.RefusalCountQuery{

@@ -11,9 +11,8 @@ import (
 // order of a hundred lines fits.
 const requestBufferBytes = 16 << 10
 
-// requestBuffer is the memory in which the fast path reads a request and writes its answer.
-// There are about as many as processors, however many connections there are: the next
-// request uses the same buffer while that is still in the processor's cache.
+// requestBuffer is the fast path's scratch space. There is about one per CPU, regardless of
+// connections, so it stays in cache.
 type requestBuffer struct {
 	in   [requestBufferBytes]byte
 	src  bytes.Reader
@@ -21,7 +20,7 @@ type requestBuffer struct {
 	ctx  fasthttp.RequestCtx
 	uri  fasthttp.URI // scratch for isValidHost
 	host []byte       // the last valid Host header
-	out  []byte       // the answer as it is sent
+	out  []byte       // encoded response
 }
 
 func (s *Server) getBuffer() *requestBuffer {
@@ -42,7 +41,7 @@ func (b *requestBuffer) resetResponse() {
 	b.ctx.Response.Header.SetNoDefaultContentType(true)
 }
 
-// frame says where the request in a buffer ends, and who serves it.
+// frame describes the extent and route of a buffered request.
 type frame struct {
 	partial bool   // the rest may still arrive
 	route   *route // nil: fasthttp serves it
@@ -69,7 +68,7 @@ func (b *requestBuffer) parse(s *Server, n int) (f frame) {
 	b.br.Reset(&b.src)
 	h := &b.ctx.Request.Header
 	if err := h.Read(b.br); err != nil {
-		return f // fasthttp answers what is wrong with it
+		return f // fasthttp reports the error
 	}
 	f.head = n - b.src.Len() - b.br.Buffered()
 	length := h.ContentLength()
@@ -83,7 +82,7 @@ func (b *requestBuffer) parse(s *Server, n int) (f frame) {
 	if f.bounded && length > 0 && h.IsPost() && f.end <= len(b.in) {
 		f.route = s.fastRoutes[string(h.RequestURI())]
 		if f.route != nil && !b.isValidHost(h.Host()) {
-			f.route = nil // fasthttp refuses its Host
+			f.route = nil // fasthttp rejects the Host
 		}
 		f.partial = f.route != nil && f.end > n
 	}
@@ -120,7 +119,6 @@ func headerEnds(b []byte) bool {
 	}
 }
 
-// encode writes the answer into out as it is sent.
 func (b *requestBuffer) encode() {
 	r := &b.ctx.Response
 	body := r.Body()

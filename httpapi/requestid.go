@@ -8,8 +8,8 @@ import (
 
 const headerRequestID = "X-Request-Id"
 
-// requestID returns the client's X-Request-Id if it is harmless in logs and headers, so that one
-// id follows a request through all systems. Otherwise it makes one.
+// requestID propagates the client's X-Request-Id if it is safe for logs and headers, or generates
+// one.
 func requestID(h *fasthttp.RequestHeader) string {
 	if given := h.Peek(headerRequestID); saneRequestID(given) {
 		return string(given)
@@ -32,8 +32,7 @@ func saneRequestID(id []byte) bool {
 	return true
 }
 
-// newRequestID draws an id. It is for tracing only and decides nothing, so the fast generator
-// is good enough.
+// newRequestID returns a random ID. It is only for tracing, so it need not be unpredictable.
 func newRequestID() string {
 	const alphabet = "0123456789abcdefghjkmnpqrstvwxyz" // Crockford's, lower case
 	const prefix = "req_"

@@ -15,8 +15,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The engine says which changes need a second person. Who asks for a release has her call kept, and once it is released the
-// call takes the steps of every other one again, with her rights: there is no second way to do the same.
+// The engine determines which changes need approval. The request is stored and, once approved,
+// replayed through the normal pipeline with the requester's permissions.
 
 type requestKeeper interface {
 	Ask(ctx context.Context, c engine.Call) error
@@ -45,7 +45,8 @@ func requestRoutes() []route {
 	}
 }
 
-// handleOrAsk calls the route's handler, and makes a request of what needs a release, if the caller wants that.
+// handleOrAsk calls the handler. If approval is required and the caller opted in, it files an
+// approval request.
 func (x *exchange) handleOrAsk() error {
 	if x.route.fast || x.route.managed || x.route.method == get || len(x.http.Request.Header.Peek(wire.HeaderAsk)) == 0 {
 		return x.route.handle(x)
@@ -68,10 +69,10 @@ func (x *exchange) handleOrAsk() error {
 	if told, _ := toWireError(err); told.Key != wire.KeyReleaseRequired {
 		return err
 	}
-	return x.server.engine.Ask(x.server.contexts.at(time.Now()), x.call) // an upload may have taken the time of x.ctx
+	return x.server.engine.Ask(x.server.contexts.at(time.Now()), x.call) // x.ctx may have expired during an upload
 }
 
-// Repeat makes a call that was released, as engine.Repeater says.
+// Repeat implements engine.Repeater by replaying an approved request.
 func (s *Server) Repeat(ctx context.Context, c engine.Call, again *engine.Repeat) (id string, err error) {
 	line := s.repeated[again.Route]
 	if line == nil {
@@ -90,12 +91,12 @@ func (s *Server) Repeat(ctx context.Context, c engine.Call, again *engine.Repeat
 		Job string `json:"async_action_id"`
 	}
 	if json.Unmarshal(http.Response.Body(), &answer) != nil {
-		return "", nil // it is done, and names nothing
+		return "", nil // succeeded without returning an ID
 	}
 	return cmp.Or(answer.ID, answer.Job), nil
 }
 
-// listRequests is GET /v1/requests.
+// listRequests handles GET /v1/requests.
 func listRequests(x *exchange) error {
 	if q := x.query(); q.err != nil {
 		return q.err
@@ -103,22 +104,22 @@ func listRequests(x *exchange) error {
 	return x.answer(x.server.engine.Requests(x.ctx, x.call))
 }
 
-// askForFile is POST /v1/requests.
+// askForFile handles POST /v1/requests.
 func askForFile(x *exchange) error { return answered(x, x.server.engine.AskForFile) }
 
-// getRequest is GET /v1/requests/{requestId}.
+// getRequest handles GET /v1/requests/{requestId}.
 func getRequest(x *exchange) error { return readOne(x, x.server.engine.Request) }
 
-// withdrawRequest is DELETE /v1/requests/{requestId}.
+// withdrawRequest handles DELETE /v1/requests/{requestId}.
 func withdrawRequest(x *exchange) error { return deleteOne(x, x.server.engine.WithdrawRequest) }
 
-// releaseRequest is POST /v1/requests/{requestId}/release.
+// releaseRequest handles POST /v1/requests/{requestId}/release.
 func releaseRequest(x *exchange) error { return readOne(x, x.server.engine.ReleaseRequest) }
 
-// declineRequest is POST /v1/requests/{requestId}/decline.
+// declineRequest handles POST /v1/requests/{requestId}/decline.
 func declineRequest(x *exchange) error { return putOne(x, x.server.engine.DeclineRequest) }
 
-// downloadRequested is GET /v1/requests/{requestId}/file.
+// downloadRequested handles GET /v1/requests/{requestId}/file.
 func downloadRequested(x *exchange) error {
 	id, err := x.idParam()
 	if err == nil {
@@ -130,10 +131,10 @@ func downloadRequested(x *exchange) error {
 	return downloadExport(x, id)
 }
 
-// getKeptCodes is GET /v1/campaigns/{campaignId}/kept-codes.
+// getKeptCodes handles GET /v1/campaigns/{campaignId}/kept-codes.
 func getKeptCodes(x *exchange) error { return readOne(x, x.server.engine.KeptCodes) }
 
-// freeKeptCodes is DELETE /v1/campaigns/{campaignId}/kept-codes/{fileId}.
+// freeKeptCodes handles DELETE /v1/campaigns/{campaignId}/kept-codes/{fileId}.
 func freeKeptCodes(x *exchange) error {
 	file, err := x.pathParam("fileId")
 	if err != nil {

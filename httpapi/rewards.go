@@ -14,14 +14,14 @@ func listRewards(x *exchange) error  { return listAll(x, x.server.engine.Rewards
 func updateReward(x *exchange) error { return putOne(x, x.server.engine.UpdateReward) }
 func deleteReward(x *exchange) error { return deleteOne(x, x.server.engine.DeleteReward) }
 
-// assignToProgram is POST /v1/rewards/{rewardId}/assignments.
+// assignToProgram handles POST /v1/rewards/{rewardId}/assignments.
 func assignToProgram(x *exchange) error {
 	return putOne(x, func(ctx context.Context, c engine.Call, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
 		return x.server.engine.AssignReward(ctx, c, req.Campaign, reward, req)
 	})
 }
 
-// assignRewards is POST /v1/loyalties/{campaignId}/rewards: a list of them.
+// assignRewards handles POST /v1/loyalties/{campaignId}/rewards, which takes an array.
 func assignRewards(x *exchange) error {
 	program, err := x.idParam()
 	if err != nil {
@@ -67,7 +67,7 @@ func deleteAssignment(x *exchange) error {
 	return deleteWithin(x, assignmentID, x.server.engine.DeleteAssignment)
 }
 
-// listMemberRewards is GET /v1/loyalties/members/{memberId}/rewards.
+// listMemberRewards handles GET /v1/loyalties/members/{memberId}/rewards.
 func listMemberRewards(x *exchange) error {
 	_, member, err := x.ofMember()
 	if err != nil {

@@ -9,10 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// right is what the route needs in its area.
+// right returns the permission that r requires in its area.
 func (r *route) right() staff.Right {
 	if r.area == staff.Audit {
-		return staff.Own // the engine leaves out what others have done
+		return staff.Own // the engine filters out other users' entries
 	}
 	if r.access == accessRead || r.access == accessAdmin && r.method == fasthttp.MethodGet {
 		return staff.Read
@@ -20,8 +20,9 @@ func (r *route) right() staff.Right {
 	return staff.Change
 }
 
-// admitLimited asks what a key may do that has limits. A checkout gets the answers about the order that it sends as they are,
-// with what it has said of the customer (hidden_said.go), and reads of others no more than their ids.
+// admitLimited enforces a key's network and scope restrictions and selects redaction. A checkout
+// key sees its own order and submitted customer data (see exchange.repeat), but only the IDs of
+// other customers.
 func (x *exchange) admitLimited() error {
 	c := &x.call.Caller
 	if c.Bound {
@@ -50,15 +51,15 @@ func (x *exchange) admitLimited() error {
 	return x.guessable()
 }
 
-// who names whose rights are not enough.
+// who describes the caller in permission errors.
 func (x *exchange) who() string { return x.call.Caller.Staff.Named() }
 
-// tillUndoes is for how long shop staff may take back what was redeemed: the minute that the till
-// offers it for, and as long again for a network that fails.
+// tillUndoes is the rollback window for store staff: the minute the POS offers, plus one for
+// network failures.
 const tillUndoes = 2 * time.Minute
 
-// mayUndo refuses shop staff what is for support. What was rolled back already is answered as ever,
-// since they may ask again for what they have done.
+// mayUndo restricts store staff to their own recent redemptions. Those already rolled back pass, so
+// that retries work.
 func (x *exchange) mayUndo(redemption string) error {
 	if x.call.Caller.Staff != staff.Till {
 		return nil
@@ -79,7 +80,7 @@ func (x *exchange) mayUndo(redemption string) error {
 	return err
 }
 
-// mayReserve refuses to hold a code to who may only try one.
+// mayReserve rejects reservations from callers that can only validate.
 func (x *exchange) mayReserve(req *wire.RedeemRequest) error {
 	if req.Session == nil || x.call.Caller.May(staff.Redeem, staff.Change) {
 		return nil
@@ -87,7 +88,8 @@ func (x *exchange) mayReserve(req *wire.RedeemRequest) error {
 	return refuseField(wire.KeyForbidden, "session", x.who()+" can validate codes but not reserve them")
 }
 
-// mayHandOut refuses a code that somebody picked: it could be anybody's. The engine refuses cards.
+// mayHandOut restricts assigning a specific code, which could be another customer's. The engine
+// rejects cards.
 func (x *exchange) mayHandOut(req *wire.PublicationCreate) error {
 	if req.Voucher == nil || x.call.Caller.May(staff.Codes, staff.Change) {
 		return nil

@@ -12,10 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// router builds the dispatch from the table. Paths are matched as they were sent, apart from
-// the slashes that normalizePath removes. There are no redirects, because a client that
-// follows one may turn a POST into a GET. Paths are not cleaned, because a code may look like
-// anything.
+// router builds the handler from the route table. It does not redirect, which could turn a POST
+// into a GET, or clean paths beyond normalizePath, since codes are arbitrary.
 func (s *Server) router() fasthttp.RequestHandler {
 	r := router.New()
 	r.RedirectTrailingSlash = false
@@ -32,7 +30,7 @@ func (s *Server) router() fasthttp.RequestHandler {
 		line.idName, line.managed = idName(line.path), strings.HasPrefix(line.path, "/management/")
 		line.metrics = s.metrics.route(line.name, line.redeems)
 		r.Handle(line.method, line.path, s.serve(line))
-		if line.method == fasthttp.MethodGet && line.access != accessChange { // who asks for a head changes nothing
+		if line.method == fasthttp.MethodGet && line.access != accessChange { // HEAD must have no side effects
 			r.HEAD(line.path, s.serve(line))
 		}
 		if line.method == fasthttp.MethodPost && isForCommands(line.path) {
@@ -81,19 +79,17 @@ func idName(path string) string {
 	return ""
 }
 
-// serveOther serves a path that is not in the table. It asks for no credentials: the list of
-// paths is public, and a mistyped path is easier to find so.
+// serveOther serves paths outside the route table without authentication. Paths are public, and a
+// 401 would hide typos.
 func (s *Server) serveOther(m *routeMetrics, handle func(*exchange) error) fasthttp.RequestHandler {
 	return s.serve(&route{name: "other", access: accessPublic, metrics: m, handle: handle})
 }
 
-// normalizePath makes paths equal that mean the same: with a slash at their end, as the older
-// PHP SDK writes most of them, and with more than one slash in front of a resource, which a
-// base address with a slash at its end causes. A shop whose validations work must not fail to
-// redeem because of a slash.
+// normalizePath removes a trailing slash, as the older PHP SDK sends, and repeated slashes before
+// the resource, caused by a base URL that ends in one.
 //
-// An empty segment behind that is where a code or an id is missing, and is refused. Without
-// it POST /v1/vouchers//redemption would create a code named redemption.
+// Later empty segments are rejected. Otherwise POST /v1/vouchers//redemption would create a code
+// named redemption.
 func normalizePath(next, missing fasthttp.RequestHandler) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		uri := ctx.Request.URI()
@@ -110,13 +106,11 @@ func normalizePath(next, missing fasthttp.RequestHandler) fasthttp.RequestHandle
 	}
 }
 
-// emptySegment answers a path with an empty segment.
 func emptySegment(*exchange) error {
 	return refuse(wire.KeyNotFound, "The path has an empty segment where a code, ID or name is expected")
 }
 
-// withoutSlashes returns path without the slashes that mean nothing. It takes the path as it
-// was sent: %2F belongs to a code.
+// withoutSlashes removes redundant slashes from a raw path, leaving %2F intact.
 func withoutSlashes(path []byte) []byte {
 	for bytes.HasPrefix(path, []byte("//")) {
 		path = path[1:]

@@ -9,48 +9,46 @@ import (
 	"github.com/scrip-engine/scrip/staff"
 )
 
-// route is one line of the table.
 type route struct {
 	method string
 	path   string
 	// name is the metric label and the name in the log.
 	name   string
 	access access
-	// area is what the route is about, where people and keys with scopes ask: what they may do there is in package staff.
+	// area is the permission area checked for users and scoped keys.
 	area   staff.Area
 	body   bodyKind
 	handle func(*exchange) error
-	// limit of the body in bytes; 0 is the kind's own.
+	// limit is the maximum body size in bytes; 0 uses the body kind's default.
 	limit int
-	// fast routes are served without a waiting goroutine, see fastpath.go. They are POSTs,
-	// their paths have no parameters, and their handlers wait only where they return
-	// errPending.
+	// fast enables the fast path. The route must be a POST without path parameters, and its handler
+	// must return errPending instead of blocking.
 	fast bool
-	// minimal routes know Prefer: return=minimal.
+	// minimal enables Prefer: return=minimal.
 	minimal bool
-	// stale routes know consistency=stale.
+	// stale enables consistency=stale.
 	stale bool
-	// linked routes take the token of a link in place of a key.
+	// linked accepts a link token instead of an API key.
 	linked bool
 	// redeems marks the routes whose requests scrip_engine_redemptions_total counts.
 	redeems bool
-	// changes marks the routes for public keys that change something else.
+	// changes marks public-key writes other than redemptions.
 	changes bool
 
-	// idName is the parameter of the path beside {code}; metrics are the route's
-	// own. Both are filled in when the router is built.
+	// idName is the first path parameter other than {code}. The router sets it and the fields
+	// below.
 	idName  string
-	managed bool // it lies under /management/v1
+	managed bool // under /management/v1
 	metrics *routeMetrics
 }
 
-// keyed routes take an Idempotency-Key: every POST that changes something.
+// keyed reports whether r accepts an Idempotency-Key, as mutating POSTs do.
 func (r *route) keyed() bool {
 	return r.method == fasthttp.MethodPost && (r.access == accessChange || r.access == accessAdmin || r.access == accessClient && (r.redeems || r.changes))
 }
 
-// Operations lists what is served, as in "GET /v1/vouchers/{code}". The page of what clients
-// of Voucherify find here is made from it.
+// Operations lists the routes in the form "GET /v1/vouchers/{code}". The Voucherify compatibility
+// page is generated from it.
 func Operations() (names []string) {
 	for _, r := range routes() {
 		names = append(names, r.method+" "+r.path)
@@ -65,13 +63,13 @@ const (
 	del  = fasthttp.MethodDelete
 )
 
-// routes is the list of everything that is served (H4). To add a path, add a line here, its
-// handler in the file of its object, and its description in docs/openapi.yaml.
+// routes returns the route table (H4). A new endpoint needs an entry here, a handler in its
+// resource's file, and a description in docs/openapi.yaml.
 func routes() []route {
 	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), dueRoutes(), pinRoutes(), requestRoutes(), owedRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
 }
 
-// keyRoutes are for programs, and for people as far as their roles go.
+// keyRoutes returns the main routes, for API keys and for users whose role permits.
 func keyRoutes() []route {
 	return []route{
 		{method: post, path: tokenPath, name: "oauth.token", access: accessToken, body: bodyForm, handle: oauthToken},
@@ -323,7 +321,7 @@ func keyRoutes() []route {
 
 		{method: get, path: "/assets/{assetId}", name: "assets.get", access: accessPublic, body: bodyNone, handle: getAsset},
 
-		// With public keys, from shoppers' browsers.
+		// Public-key routes for browsers.
 		{method: get, path: "/client/v1/validate", name: "client.validate", access: accessClient, body: bodyNone, handle: publicValidateVoucher},
 		{method: get, path: "/client/v1/promotions/validation", name: "client.promotions", access: accessClient, body: bodyNone, handle: publicValidatePromotions},
 		{method: post, path: "/client/v1/validations", name: "client.validations", access: accessClient, body: bodyJSON, handle: publicValidate},
@@ -340,7 +338,7 @@ func keyRoutes() []route {
 	}
 }
 
-// memberRoutes are for one card of a loyalty program, and for who came by a referral code.
+// memberRoutes returns the loyalty and referral member routes.
 func memberRoutes() []route {
 	return append(withAndWithoutProgram("/v1/loyalties", "members", []route{
 		{method: post, path: "/redemption", name: "redeem", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: redeemReward, redeems: true},
@@ -358,7 +356,6 @@ func memberRoutes() []route {
 	})...)
 }
 
-// withAndWithoutProgram makes two routes of each: a member has an address below its program, and one of its own.
 func withAndWithoutProgram(root, object string, rows []route) []route {
 	all := make([]route, 0, 2*len(rows))
 	for _, r := range rows {

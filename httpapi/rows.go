@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Files whose rows change or create one object each.
+// Bulk imports in which each row upserts one object.
 
 func importCustomersCSV(x *exchange) error {
 	return x.rowsOrTrial(wire.AsyncCustomersImport, engine.FormatCSV)
@@ -21,7 +21,6 @@ func updateProducts(x *exchange) error  { return x.rows(wire.AsyncProductsUpdate
 func importOrders(x *exchange) error    { return x.rowsOrTrial(wire.AsyncOrdersImport, engine.FormatJSON) }
 func updateVouchers(x *exchange) error  { return x.rows(wire.AsyncVouchersUpdate, engine.FormatJSON) }
 
-// rowsOrTrial takes such a file; with dry=true it says what would come of it.
 func (x *exchange) rowsOrTrial(kind string, format engine.ImportFormat) error {
 	q := x.query()
 	dry := q.oneOf("dry", "true", "false") == "true"
@@ -55,7 +54,7 @@ func changeCustomersMetadata(x *exchange) error { return x.metadataOf(wire.Async
 func changeProductsMetadata(x *exchange) error  { return x.metadataOf(wire.AsyncProductsMetadata) }
 func changeVouchersMetadata(x *exchange) error  { return x.metadataOf(wire.AsyncVouchersMetadata) }
 
-// metadataOf gives one metadata to each of the objects that the body names.
+// metadataOf applies the same metadata to every object listed in the body.
 func (x *exchange) metadataOf(kind string) error {
 	req, err := decode[wire.MetadataChange](x)
 	if err != nil {

@@ -4,7 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// listSavedFilters is GET /staff/v1/filters.
+// listSavedFilters handles GET /staff/v1/filters.
 func listSavedFilters(x *exchange) error {
 	q := x.query()
 	project := q.text("project")
@@ -13,8 +13,8 @@ func listSavedFilters(x *exchange) error {
 	})
 }
 
-// putSavedFilter is PUT /staff/v1/filters.
+// putSavedFilter handles PUT /staff/v1/filters.
 func putSavedFilter(x *exchange) error { return answered(x, x.server.engine.PutSavedFilter) }
 
-// deleteSavedFilter is DELETE /staff/v1/filters/{filterId}.
+// deleteSavedFilter handles DELETE /staff/v1/filters/{filterId}.
 func deleteSavedFilter(x *exchange) error { return deleteOne(x, x.server.engine.DeleteSavedFilter) }

@@ -26,66 +26,65 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// DefaultDocsURL is the root of the documentation that answers link to.
+// DefaultDocsURL is the default base URL of help links.
 const DefaultDocsURL = "https://github.com/scrip-engine/scrip/blob/main/docs/"
 
-// Config of a Server. Engine is required.
+// Config configures a Server. Engine is required.
 type Config struct {
 	Engine Engine
 	// Logger gets errors, slow requests and, at level debug, every request.
 	Logger *slog.Logger
-	// Registerer gets the server's metrics; nil keeps none of them reachable.
+	// Registerer receives the server's metrics. If nil, they are not exported.
 	Registerer prometheus.Registerer
-	// DocsURL is the root of the documentation, with a slash at its end.
+	// DocsURL is the base URL of help links, with a trailing slash.
 	DocsURL string
 	Limits  Limits
-	// Proxies are those whose X-Forwarded-For is believed. Without any, the networks of
-	// clients are not known, which matters to public keys alone.
+	// Proxies lists the proxies whose X-Forwarded-For is trusted. If empty, client networks are
+	// unknown.
 	Proxies []netip.Prefix
-	// Provider identifies people who sign in; nil is none.
+	// Provider enables single sign-on if non-nil.
 	Provider *Provider
-	// NoIOUring keeps the server from io_uring, which it uses where the system has it.
+	// NoIOUring disables io_uring, which is otherwise used if available.
 	NoIOUring bool
-	// Languages are spoken by the pages, beside English and German.
+	// Languages adds UI translations to English and German.
 	Languages languages.Set
 	// Tracer is set by scrip serve when tracing is enabled. Other programs leave it nil.
 	Tracer tracing.Tracer
 }
 
-// Server serves the public API. New makes it, Serve runs it, Shutdown ends it.
+// Server serves the public API. Create one with New.
 type Server struct {
 	engine   Engine
 	log      *slog.Logger
-	logLimit loglimit.Lines // log lines that would come with every request
+	logLimit loglimit.Lines // rate-limits repeated log lines
 	limits   Limits
 	proxies  atomic.Pointer[[]netip.Prefix]
-	provider atomic.Pointer[provider] // nil: there is none
+	provider atomic.Pointer[provider] // nil without single sign-on
 	metrics  *metrics
 	tracer   tracing.Tracer // nil if tracing is off
 	http     *fasthttp.Server
 	help     map[string]string // error key to Link header
 
-	// base is the context of all requests; it ends when a stop gives up or is done.
-	// streaming ends as the stop begins, for answers that would never end; accepting ends
-	// with Shutdown.
+	// base is the parent of all request contexts, canceled when shutdown finishes or times out.
+	// streaming is canceled when draining begins, and accepting by Shutdown.
 	base      context.Context
 	cancel    context.CancelFunc
 	streaming context.Context
 	endStream context.CancelFunc
 	accepting context.Context
 	endAccept context.CancelFunc
-	leaving   atomic.Int32 // how far a stop has come: drain.go
+	leaving   atomic.Int32 // see drain.go
 	still     standstill
 
 	contexts    requestContexts
-	bodyBytes   atomic.Int64      // of the larger bodies in memory
-	serving     atomic.Int64      // requests, uploads and streams apart
-	concurrency *concurrencyLimit // of them
-	shares      shares            // by project
-	memory      memoryLimit       // of large requests
+	bodyBytes   atomic.Int64 // total size of large bodies in memory
+	serving     atomic.Int64 // in-flight requests, except uploads and streams
+	concurrency *concurrencyLimit
+	shares      shares // by project
+	memory      memoryLimit
 	streams     streams
-	downloads   streams       // those that are downloads
-	working     chan struct{} // has a place for each download that may work
+	downloads   streams       // subset of streams
+	working     chan struct{} // semaphore
 	lingering   atomic.Int64  // connections in a lingering close
 	writers     sync.WaitGroup
 
@@ -96,9 +95,10 @@ type Server struct {
 	// reusesBodies is set for *engine.Engine, which keeps no part of a redemption request (H1).
 	reusesBodies bool
 
-	fastRoutes  map[string]*route              // by path
-	commands    map[string]*route              // those that commands from queues take, by path
-	repeated    map[string]*route              // those that a release may be for, by method and path
+	fastRoutes map[string]*route // by path
+	commands   map[string]*route // routes for queued commands, by path
+	// routes that approvals can replay, by method and path
+	repeated    map[string]*route
 	certificate atomic.Pointer[certfiles.Pair] // nil without TLS
 	conns       *conns
 	loops       eventLoops
@@ -106,7 +106,7 @@ type Server struct {
 	sweeping    sync.WaitGroup
 }
 
-// New makes a server that does not listen yet.
+// New returns a server. Call Serve to start it.
 func New(c Config) (*Server, error) {
 	if c.Engine == nil {
 		return nil, errors.New("httpapi: an engine is required")
@@ -149,7 +149,7 @@ func New(c Config) (*Server, error) {
 	s.streaming, s.endStream = context.WithCancel(s.base)
 	s.accepting, s.endAccept = context.WithCancel(s.base)
 	s.still.silence, s.still.slowAnswer = silenceOf, slowAnswer
-	s.still.ran.Store(&ran{until: momentOf(time.Now())}) // Serve says it anew: a connection may be served before that
+	s.still.ran.Store(&ran{until: momentOf(time.Now())}) // a connection may be served before Serve resets this
 	s.contexts = requestContexts{base: s.base, timeout: limits.RequestTimeout}
 	s.http = s.newHTTP()
 	if fit := machine.Connections(machine.Descriptors()); fit > 0 && fit < connectionsMax {
@@ -158,10 +158,10 @@ func New(c Config) (*Server, error) {
 	return s, nil
 }
 
-// UseProxies is Config.Proxies for a server that runs.
+// UseProxies replaces Config.Proxies at run time.
 func (s *Server) UseProxies(all []netip.Prefix) { s.proxies.Store(&all) }
 
-// UseProvider is Config.Provider for a server that runs.
+// UseProvider replaces Config.Provider at run time.
 func (s *Server) UseProvider(p *Provider) { s.provider.Store(newProvider(p)) }
 
 // newHTTP sets every bound of fasthttp, whose own defaults are mostly unlimited.
@@ -182,10 +182,9 @@ func (s *Server) newHTTP() *fasthttp.Server {
 		Concurrency:        s.limits.Connections,
 		MaxRequestsPerConn: requestsPerConnMax,
 
-		// With streaming, a handler gets a request once its header and at most 8 KiB of its
-		// body have arrived. So credentials are checked before a body is held (H3).
-		// MaxRequestBodySize then only says where streaming begins; the real bound is the
-		// route's, see body.go.
+		// Streaming invokes the handler after at most 8 KiB of body, so authentication precedes
+		// buffering (H3). MaxRequestBodySize is then only the streaming threshold; routes enforce
+		// the limit.
 		StreamRequestBody:  true,
 		MaxRequestBodySize: coupon.BodyBytesMax,
 		// Multipart forms are read from the stream; fasthttp would write them to
@@ -200,8 +199,8 @@ func (s *Server) newHTTP() *fasthttp.Server {
 	}
 }
 
-// Serve answers requests from ln until Shutdown. It closes ln. A server may serve several
-// listeners at once.
+// Serve serves ln until Shutdown, and closes it. It may be called concurrently for several
+// listeners.
 func (s *Server) Serve(ln net.Listener) error { return s.accept(ln, s.serveConn) }
 
 func (s *Server) accept(ln net.Listener, serveConn func(net.Conn)) error {
@@ -229,7 +228,6 @@ func (s *Server) accept(ln net.Listener, serveConn func(net.Conn)) error {
 	return nil
 }
 
-// serveConn serves a connection to its end.
 func (s *Server) serveConn(conn net.Conn) {
 	if ok, tooMany := s.conns.add(conn); !ok {
 		if tooMany != "" && !s.answerProbe(conn) {
@@ -246,11 +244,11 @@ func (s *Server) serveConn(conn net.Conn) {
 		}
 	}
 	defer s.conns.remove(conn)
-	_ = s.http.ServeConn(conn) // its errors were answered or logged
+	_ = s.http.ServeConn(conn) // errors were already reported
 }
 
-// refuseConn answers a connection beyond a limit. Writing does not block, since nothing was
-// written to the connection before.
+// refuseConn sends an error to an over-limit connection. The send buffer is empty, so it cannot
+// block.
 func (s *Server) refuseConn(conn net.Conn, of string) {
 	s.logTooMany(conn, of)
 	buf := s.getBuffer()
@@ -271,11 +269,9 @@ func (s *Server) logTooMany(conn net.Conn, of string) {
 	}
 }
 
-// Shutdown closes the listener, ends event streams and every connection that waits
-// for a request or the rest of one, and waits until the requests that are being
-// served are answered; an upload counts as served while it arrives. When ctx ends
-// first, their contexts are cancelled and their connections closed. Their callers do not
-// know the outcome (P5), and the error is ctx's.
+// Shutdown closes listeners, event streams and connections without a complete request, then waits
+// for in-flight requests, including uploads. If ctx is done first, it cancels them, closes their
+// connections and returns ctx's error. Their outcome is unknown to clients (P5).
 func (s *Server) Shutdown(ctx context.Context) error {
 	s.endStream()
 	s.endAccept()
@@ -300,20 +296,19 @@ func (s *Server) Shutdown(ctx context.Context) error {
 		}()
 	}
 	s.writers.Wait()
-	s.sweepOnce.Do(func() {}) // a Serve that begins only now has nothing to sweep
+	s.sweepOnce.Do(func() {}) // keep a late Serve from starting the sweeper
 	s.sweeping.Wait()
 	return err
 }
 
-// guard recovers panics outside of a route's handler: in the router, or while an answer is
-// written (H5).
+// guard recovers panics outside handlers, in routing or response writing (H5).
 func (s *Server) guard(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		defer func() {
 			if cause := recover(); cause != nil {
 				e := wire.NewError(wire.KeyInternalError, "")
 				e.RequestID = newRequestID()
-				_ = s.recovered(e.RequestID, "other", cause) // is the error that e is
+				_ = s.recovered(e.RequestID, "other", cause) // equivalent to e
 				s.answerError(ctx, &e)
 				ctx.SetConnectionClose()
 			}
@@ -322,20 +317,20 @@ func (s *Server) guard(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	}
 }
 
-// malformed answers bytes that did not become a request.
+// malformed responds to unparsable requests.
 func (s *Server) malformed(ctx *fasthttp.RequestCtx, err error) {
 	s.metrics.malformed.Inc()
-	// The deadline for writing began with the request, and has passed when reading was too slow.
+	// The write deadline may have expired during a slow read.
 	_ = ctx.Conn().SetWriteDeadline(time.Now().Add(s.limits.WriteTimeout)) // fails if it is closed
 	e := malformedError(err)
 	if s.drains() {
-		e = wire.NewError(wire.KeyDraining, "") // the server itself has ended the reading
+		e = wire.NewError(wire.KeyDraining, "") // the server interrupted the read
 	}
 	e.RequestID = newRequestID()
 	s.answerError(ctx, &e)
 }
 
-// fasthttpLog takes fasthttp's own messages: failed connections, mostly.
+// fasthttpLog adapts fasthttp's logger to slog.
 type fasthttpLog struct{ log *slog.Logger }
 
 func (l fasthttpLog) Printf(format string, args ...any) {

@@ -8,12 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// shares keep the requests of one project from taking all places of the concurrency limit. While the
-// server is not full, everybody gets a place. When it is, a project gets one as long as it has fewer
-// than its share: the limit, divided by the projects that are being served. So a loop in one project
-// is refused, and the checkout of another is not.
+// shares divides the concurrency limit fairly. When the server is full, a project is still admitted
+// up to limit / active projects, so one runaway client cannot block another project's checkout.
 type shares struct {
-	// several is set by the first request of a second project: with one there is nothing to divide.
+	// several enables accounting once a second project sends a request.
 	several atomic.Bool
 	active  atomic.Int64 // projects that are being served
 	serving [projectsCounted]atomic.Int64
@@ -22,7 +20,7 @@ type shares struct {
 // projectsCounted is more than a cluster can have (catalog.ProjectsMax).
 const projectsCounted = 1024
 
-// enter counts a request, and reports whether the project is still within its share of the limit.
+// enter counts a request and returns the project's share and in-flight count.
 func (s *shares) enter(project uint32, limit int64) (share, serving int64) {
 	serving = s.serving[project%projectsCounted].Add(1)
 	active := s.active.Load()
@@ -38,7 +36,7 @@ func (s *shares) leave(project uint32) {
 	}
 }
 
-// admit counts a request among those that are served, and refuses it if there is no place.
+// admit takes a concurrency slot or rejects the request.
 func (x *exchange) admit() error {
 	s := x.server
 	x.counted = true
@@ -65,7 +63,6 @@ func (x *exchange) admit() error {
 	return nil
 }
 
-// leave gives the place back.
 func (x *exchange) leave() {
 	if !x.counted {
 		return
@@ -78,15 +75,14 @@ func (x *exchange) leave() {
 	}
 }
 
-// What clients of Voucherify read to slow down before they are refused.
+// Rate limit headers that Voucherify clients use to throttle.
 const (
 	headerRateLimit          = "X-Rate-Limit-Limit"
 	headerRateLimitRemaining = "X-Rate-Limit-Remaining"
 	headerRateLimitType      = "X-Rate-Limit-Type"
 )
 
-// sayWhatIsLeft tells how many requests may be served at once, and how many of these places are free.
-// Answers have it once half of them are taken: before that a client need not care.
+// sayWhatIsLeft reports the concurrency limit and free slots. It is called once half are in use.
 func (x *exchange) sayWhatIsLeft() {
 	kind := "api_calls"
 	if x.route.limit > coupon.BodyBytesMax {

@@ -30,15 +30,15 @@ func sinkRoutes() []route {
 	}
 }
 
-// listSinks is GET /management/v1/projects/{projectId}/sinks.
+// listSinks handles GET /management/v1/projects/{projectId}/sinks.
 func listSinks(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.Sink], error) { return x.server.engine.Sinks(x.ctx, x.call) })
 }
 
-// createSink is POST /management/v1/projects/{projectId}/sinks.
+// createSink handles POST /management/v1/projects/{projectId}/sinks.
 func createSink(x *exchange) error { return answered(x, x.server.engine.CreateSink) }
 
-// getSink is GET /management/v1/projects/{projectId}/sinks/{sinkId}.
+// getSink handles GET /management/v1/projects/{projectId}/sinks/{sinkId}.
 func getSink(x *exchange) error {
 	id, err := x.pathParam("sinkId")
 	if err != nil {
@@ -51,13 +51,12 @@ func getSink(x *exchange) error {
 	return x.json(out)
 }
 
-// updateSink is PUT /management/v1/projects/{projectId}/sinks/{sinkId}.
+// updateSink handles PUT /management/v1/projects/{projectId}/sinks/{sinkId}.
 func updateSink(x *exchange) error { return changedSink(x, x.server.engine.UpdateSink) }
 
-// replaySink is POST /management/v1/projects/{projectId}/sinks/{sinkId}/replay.
+// replaySink handles POST /management/v1/projects/{projectId}/sinks/{sinkId}/replay.
 func replaySink(x *exchange) error { return changedSink(x, x.server.engine.ReplaySink) }
 
-// changedSink gives the body to f, for the sink that the path names.
 func changedSink[Q any](x *exchange, f func(ctx context.Context, c engine.Call, id string, req *Q) (*wire.Sink, error)) error {
 	id, err := x.pathParam("sinkId")
 	if err != nil {
@@ -74,7 +73,7 @@ func changedSink[Q any](x *exchange, f func(ctx context.Context, c engine.Call, 
 	return x.json(out)
 }
 
-// deleteSink is DELETE /management/v1/projects/{projectId}/sinks/{sinkId}.
+// deleteSink handles DELETE /management/v1/projects/{projectId}/sinks/{sinkId}.
 func deleteSink(x *exchange) error {
 	id, err := x.pathParam("sinkId")
 	if err != nil {

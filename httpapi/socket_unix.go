@@ -7,8 +7,6 @@ import "syscall"
 // canPoll: the fast path can read and write the sockets that the Go runtime polls.
 const canPoll = true
 
-// readFD reads what is there, from a descriptor that does not block.
 func readFD(fd uintptr, b []byte) (int, error) { return syscall.Read(int(fd), b) }
 
-// writeFD writes as much as the socket takes.
 func writeFD(fd uintptr, b []byte) (int, error) { return syscall.Write(int(fd), b) }

@@ -15,7 +15,7 @@ type sourceKeeper interface {
 	UpdateSource(ctx context.Context, c engine.Call, id string, req *wire.SourcePut) (*wire.Source, error)
 	DeleteSource(ctx context.Context, c engine.Call, id string) error
 	DeadLetters(ctx context.Context, c engine.Call, source string) (*wire.List[wire.DeadLetter], error)
-	// RetryDeadLetter returns the refusal, if the command was refused.
+	// RetryDeadLetter returns the command's error if it is rejected again.
 	RetryDeadLetter(ctx context.Context, c engine.Call, source, id string) error
 	DropDeadLetter(ctx context.Context, c engine.Call, source, id string) error
 }
@@ -36,15 +36,15 @@ func sourceRoutes() []route {
 	}
 }
 
-// listSources is GET /management/v1/projects/{projectId}/sources.
+// listSources handles GET /management/v1/projects/{projectId}/sources.
 func listSources(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.Source], error) { return x.server.engine.Sources(x.ctx, x.call) })
 }
 
-// createSource is POST /management/v1/projects/{projectId}/sources.
+// createSource handles POST /management/v1/projects/{projectId}/sources.
 func createSource(x *exchange) error { return answered(x, x.server.engine.CreateSource) }
 
-// getSource is GET /management/v1/projects/{projectId}/sources/{sourceId}.
+// getSource handles GET /management/v1/projects/{projectId}/sources/{sourceId}.
 func getSource(x *exchange) error {
 	id, err := x.pathParam("sourceId")
 	if err != nil {
@@ -57,7 +57,7 @@ func getSource(x *exchange) error {
 	return x.json(out)
 }
 
-// updateSource is PUT /management/v1/projects/{projectId}/sources/{sourceId}.
+// updateSource handles PUT /management/v1/projects/{projectId}/sources/{sourceId}.
 func updateSource(x *exchange) error {
 	id, err := x.pathParam("sourceId")
 	if err != nil {
@@ -74,7 +74,7 @@ func updateSource(x *exchange) error {
 	return x.json(out)
 }
 
-// deleteSource is DELETE /management/v1/projects/{projectId}/sources/{sourceId}.
+// deleteSource handles DELETE /management/v1/projects/{projectId}/sources/{sourceId}.
 func deleteSource(x *exchange) error {
 	id, err := x.pathParam("sourceId")
 	if err != nil {
@@ -83,7 +83,7 @@ func deleteSource(x *exchange) error {
 	return x.done(x.server.engine.DeleteSource(x.ctx, x.call, id))
 }
 
-// listDeadLetters is GET /management/v1/projects/{projectId}/sources/{sourceId}/dead-letters.
+// listDeadLetters handles GET /management/v1/projects/{projectId}/sources/{sourceId}/dead-letters.
 func listDeadLetters(x *exchange) error {
 	id, err := x.pathParam("sourceId")
 	if err != nil {
@@ -94,10 +94,10 @@ func listDeadLetters(x *exchange) error {
 	})
 }
 
-// retryDeadLetter is POST …/dead-letters/{deadLetterId}/retry.
+// retryDeadLetter handles POST …/dead-letters/{deadLetterId}/retry.
 func retryDeadLetter(x *exchange) error { return x.withLetter(x.server.engine.RetryDeadLetter) }
 
-// dropDeadLetter is DELETE …/dead-letters/{deadLetterId}.
+// dropDeadLetter handles DELETE …/dead-letters/{deadLetterId}.
 func dropDeadLetter(x *exchange) error { return x.withLetter(x.server.engine.DropDeadLetter) }
 
 func (x *exchange) withLetter(do func(ctx context.Context, c engine.Call, source, id string) error) error {

@@ -12,12 +12,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// People sign in with a cookie, and then ask the same API as programs. A browser sends the
-// cookie along with whatever page asks, so a request with it counts only if it also has a
-// header that pages of other sites cannot set.
+// Console users call the regular API with a session cookie. To prevent CSRF, it counts only with a
+// custom header that other sites cannot set.
 
 type staffKeeper interface {
-	// StaffCaller does not keep its argument.
+	// StaffCaller must not retain its argument.
 	StaffCaller(token []byte) (engine.Caller, bool)
 	SignIn(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffSignIn) (*engine.Entry, error)
 	UseStaffLink(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffLinkUse) (*engine.Entry, error)
@@ -45,13 +44,12 @@ type staffKeeper interface {
 }
 
 const (
-	// headerStaff is on every request of the console. Its value is not looked at.
+	// headerStaff is the CSRF header. Its value is ignored.
 	headerStaff = "X-Scrip-Console"
-	// A browser keeps cookies of this prefix to itself and to TLS; on the loopback address it
-	// does without TLS.
+	// The __Host- prefix restricts a cookie to this host and, except on loopback, to TLS.
 	cookieSession = "__Host-scrip"
 	cookieDevice  = "__Host-scrip-device"
-	// deviceLasts is how long a browser is known by an earlier sign-in.
+	// deviceLasts is how long a browser is remembered after sign-in.
 	deviceLasts = 180 * 24 * time.Hour
 )
 
@@ -83,7 +81,6 @@ func staffRoutes() []route {
 	}...)
 }
 
-// staffCaller finds who has signed in.
 func (s *Server) staffCaller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	token := h.Cookie(cookieSession)
 	if !plausible(token) || !fromOwnPage(h) {
@@ -92,13 +89,13 @@ func (s *Server) staffCaller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	return s.engine.StaffCaller(token)
 }
 
-// fromOwnPage reports that no page of another site has sent the request.
+// fromOwnPage is the CSRF check.
 func fromOwnPage(h *fasthttp.RequestHeader) bool {
-	site := h.Peek("Sec-Fetch-Site") // older browsers say nothing
+	site := h.Peek("Sec-Fetch-Site") // absent in older browsers
 	return len(h.Peek(headerStaff)) > 0 && (len(site) == 0 || bytes.Equal(site, []byte("same-origin")))
 }
 
-// admitStaff asks what somebody may do who has signed in.
+// admitStaff checks a signed-in user's role and selects the project and redaction.
 func (x *exchange) admitStaff(caller engine.Caller) error {
 	if caller.Staff == 0 {
 		return refuse(wire.KeyForbidden, "This requires a signed-in user, not an API key")
@@ -107,9 +104,10 @@ func (x *exchange) admitStaff(caller engine.Caller) error {
 		return refuse(wire.KeyForbidden, "The role "+caller.Staff.String()+" does not allow this")
 	}
 	x.call.Caller = caller
-	if x.route.access != accessStaff { // backup codes are her own
+	if x.route.access != accessStaff { // do not mask the user's own backup codes
 		x.hidden = hiddenFrom(caller.Staff)
-		x.hidden.codes = x.hidden.codes && x.route.area != staff.HandOut // he reads it out to who gets it
+		// the user reads the code out to its recipient
+		x.hidden.codes = x.hidden.codes && x.route.area != staff.HandOut
 		if project := x.http.Request.Header.Peek(headerProject); len(project) > 0 {
 			if err := x.enterProject(string(project)); err != nil {
 				return err
@@ -129,17 +127,17 @@ func (x *exchange) visitor() engine.Visitor {
 	return engine.Visitor{Network: x.network(), Agent: string(h.UserAgent()), Device: string(h.Cookie(cookieDevice))}
 }
 
-// signIn is POST /staff/v1/session.
+// signIn handles POST /staff/v1/session.
 func signIn(x *exchange) error {
 	return enter(x, x.server.engine.SignIn)
 }
 
-// useStaffLink is POST /staff/v1/links.
+// useStaffLink handles POST /staff/v1/links.
 func useStaffLink(x *exchange) error {
 	return enter(x, x.server.engine.UseStaffLink)
 }
 
-// enter answers who has proven who she is, and leaves the session in her browser.
+// enter authenticates a user and sets the session cookies.
 func enter[T any](x *exchange, prove func(context.Context, engine.Call, engine.Visitor, *T) (*engine.Entry, error)) error {
 	if err := x.onOwnPage(); err != nil {
 		return err
@@ -159,7 +157,6 @@ func enter[T any](x *exchange, prove func(context.Context, engine.Call, engine.V
 	return x.json(&in.Session)
 }
 
-// onOwnPage refuses what a page of another site asks.
 func (x *exchange) onOwnPage() error {
 	if !fromOwnPage(&x.http.Request.Header) {
 		return refuseField(wire.KeyForbidden, headerStaff, headerStaff+" is missing: sign in through this server's console")
@@ -167,7 +164,7 @@ func (x *exchange) onOwnPage() error {
 	return nil
 }
 
-// resetStaffPassword is POST /staff/v1/resets.
+// resetStaffPassword handles POST /staff/v1/resets.
 func resetStaffPassword(x *exchange) error {
 	if err := x.onOwnPage(); err != nil {
 		return err
@@ -179,8 +176,7 @@ func resetStaffPassword(x *exchange) error {
 	return x.done(x.server.engine.ResetStaffPassword(x.ctx, x.call, x.visitor(), req))
 }
 
-// setCookie sets a cookie that no script reads and no other site sends. Without a duration it
-// removes the cookie.
+// setCookie sets a Secure, HttpOnly, SameSite=Strict cookie. A non-positive duration deletes it.
 func (x *exchange) setCookie(name, value string, lasts time.Duration) {
 	c := fasthttp.AcquireCookie()
 	defer fasthttp.ReleaseCookie(c)
@@ -197,12 +193,12 @@ func (x *exchange) setCookie(name, value string, lasts time.Duration) {
 	x.http.Response.Header.SetCookie(c)
 }
 
-// getStaffSession is GET /staff/v1/session.
+// getStaffSession handles GET /staff/v1/session.
 func getStaffSession(x *exchange) error {
 	return x.answer(x.server.engine.StaffSession(x.ctx, x.call))
 }
 
-// signOut is DELETE /staff/v1/session.
+// signOut handles DELETE /staff/v1/session.
 func signOut(x *exchange) error {
 	if err := x.server.engine.SignOut(x.ctx, x.call); err != nil {
 		return err
@@ -211,17 +207,17 @@ func signOut(x *exchange) error {
 	return x.noContent()
 }
 
-// listStaffSessions is GET /staff/v1/sessions.
+// listStaffSessions handles GET /staff/v1/sessions.
 func listStaffSessions(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.StaffSession], error) {
 		return x.server.engine.StaffSessions(x.ctx, x.call)
 	})
 }
 
-// endStaffSession is DELETE /staff/v1/sessions/{sessionId}.
+// endStaffSession handles DELETE /staff/v1/sessions/{sessionId}.
 func endStaffSession(x *exchange) error { return deleteOne(x, x.server.engine.EndStaffSession) }
 
-// changeStaffPassword is PUT /staff/v1/password.
+// changeStaffPassword handles PUT /staff/v1/password.
 func changeStaffPassword(x *exchange) error {
 	req, err := decode[wire.StaffPassword](x)
 	if err != nil {
@@ -230,7 +226,7 @@ func changeStaffPassword(x *exchange) error {
 	return x.done(x.server.engine.ChangeStaffPassword(x.ctx, x.call, req))
 }
 
-// setStaffLanguage is PUT /staff/v1/language.
+// setStaffLanguage handles PUT /staff/v1/language.
 func setStaffLanguage(x *exchange) error {
 	req, err := decode[wire.StaffLanguage](x)
 	if err != nil {
@@ -239,7 +235,7 @@ func setStaffLanguage(x *exchange) error {
 	return x.done(x.server.engine.SetStaffLanguage(x.ctx, x.call, req))
 }
 
-// beginSecondFactor is POST /staff/v1/second-factor.
+// beginSecondFactor handles POST /staff/v1/second-factor.
 func beginSecondFactor(x *exchange) error {
 	req, err := decode[wire.StaffFactorBegin](x)
 	if err != nil {
@@ -255,26 +251,26 @@ func beginSecondFactor(x *exchange) error {
 	return x.json(f)
 }
 
-// confirmSecondFactor is PUT /staff/v1/second-factor.
+// confirmSecondFactor handles PUT /staff/v1/second-factor.
 func confirmSecondFactor(x *exchange) error {
 	return answered(x, x.server.engine.ConfirmSecondFactor)
 }
 
-// listStaffMembers is GET /staff/v1/members.
+// listStaffMembers handles GET /staff/v1/members.
 func listStaffMembers(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.StaffMember], error) {
 		return x.server.engine.StaffMembers(x.ctx, x.call)
 	})
 }
 
-// inviteStaff is POST /staff/v1/members.
+// inviteStaff handles POST /staff/v1/members.
 func inviteStaff(x *exchange) error { return answered(x, x.server.engine.InviteStaff) }
 
-// updateStaff is PUT /staff/v1/members/{staffId}.
+// updateStaff handles PUT /staff/v1/members/{staffId}.
 func updateStaff(x *exchange) error { return putOne(x, x.server.engine.UpdateStaff) }
 
-// deleteStaff is DELETE /staff/v1/members/{staffId}.
+// deleteStaff handles DELETE /staff/v1/members/{staffId}.
 func deleteStaff(x *exchange) error { return deleteOne(x, x.server.engine.DeleteStaff) }
 
-// linkStaff is POST /staff/v1/members/{staffId}/link.
+// linkStaff handles POST /staff/v1/members/{staffId}/link.
 func linkStaff(x *exchange) error { return readOne(x, x.server.engine.LinkStaff) }

@@ -9,42 +9,41 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A request may wait in its socket: because the machine is paused or has too much to do, because no more
-// connections can be accepted, or because the answer before it takes long. Clients give up meanwhile. P5
-// promises them that ten seconds later nothing happens any more. So a request has RequestTimeout from the
-// last sign of its client on, and one that waited for longer is not begun; nor is one whose client hung up.
+// A request can sit in its socket while the machine is paused or overloaded, accepts are blocked,
+// or the previous response is slow. P5 guarantees that nothing happens ten seconds after a client
+// gives up. So RequestTimeout runs from the client's last data, and a delayed request is dropped if
+// it has expired or its client has disconnected.
 //
-// How long a client has been silent only the system knows, and to ask it costs a system call. It is asked for
-// the first request of a connection, for one after a slow answer, and after the process stood still. Every
-// request looks whether that was so. Where the system does not know, a request may have waited since the
-// process was last known to run.
+// Reading the socket's idle time costs a system call, so it is done only for a connection's first
+// request, after a slow response and after a process stall. Where it is unavailable, the request is
+// assumed to have waited since the process last ran.
 
 const (
 	beatEvery = 250 * time.Millisecond
-	// stillMin is how long the process may be silent. A request that waited for less is not late.
+	// stillMin is the shortest pause that counts as a stall or makes a request late.
 	stillMin = time.Second
-	// stillLooks is how long all requests are looked at after the process stood still. They are read within
-	// a moment then; a busy machine may need longer.
+	// stillLooks is how long every request is checked after a stall, with margin for a busy
+	// machine.
 	stillLooks = 10 * time.Second
-	// slowAnswer is what nobody notices who sends some requests at once and waits for all of them.
+	// slowAnswer is the latency below which the delay to pipelined requests is negligible.
 	slowAnswer = 100 * time.Millisecond
 )
 
-// standstill notices that the process stood still.
 type standstill struct {
 	ran        atomic.Pointer[ran]
 	slowAnswer time.Duration
-	// silence says for how long a client has sent nothing, and whether it has hung up.
+	// silence returns the client's idle time and whether it disconnected.
 	silence func(*trackedConn) (silent time.Duration, gone, known bool)
 }
 
-// ran says when the process last ran. It moves on with time, but for stillLooks after a standstill.
+// ran records when the process last ran. It is frozen for stillLooks after a stall.
 type ran struct {
 	until moment
-	again moment // when it was noticed that the process had stood still; zero: it has not, or nobody noticed yet
+	again moment // when a stall was detected; zero if none
 }
 
-// moment is a time by both clocks of the machine. One stops while the machine sleeps, the other may be set.
+// moment pairs the monotonic clock, which stops during suspend, with the wall clock, which can be
+// set.
 type moment struct {
 	at   time.Time
 	wall int64 // nanoseconds since 1970
@@ -52,12 +51,11 @@ type moment struct {
 
 func momentOf(t time.Time) moment { return moment{at: t, wall: t.UnixNano()} }
 
-// since returns how long the machine was awake since an earlier moment, and how long it slept. It seems to have
-// slept when somebody sets its clock ahead.
+// since splits the elapsed time into awake and suspended. A forward clock step counts as suspended.
 func (m moment) since(earlier moment) (awake, slept time.Duration) {
 	awake = m.at.Sub(earlier.at)
 	if slept = time.Duration(m.wall-earlier.wall) - awake; slept < stillMin {
-		slept = 0 // clocks are never quite equal
+		slept = 0 // ignore drift
 	}
 	return awake, slept
 }
@@ -79,7 +77,7 @@ func (s *standstill) watch(ctx context.Context) {
 	}
 }
 
-// beat notes that the process runs now, and did so last.
+// beat records a heartbeat and detects a stall since the previous one.
 func (s *standstill) beat(last, now moment) {
 	r := s.ran.Load()
 	switch awake, slept := now.since(last); {
@@ -90,8 +88,7 @@ func (s *standstill) beat(last, now moment) {
 	}
 }
 
-// isDue refuses a request whose time was over before it was read, and takes off what the wait has cost of
-// that of others.
+// isDue deducts queueing time from the request's deadline and rejects it if none is left.
 func (x *exchange) isDue() error {
 	s, conn := x.server, x.tracked()
 	if conn == nil {
@@ -112,7 +109,7 @@ func (x *exchange) isDue() error {
 	case !known:
 		waited = awake + slept
 	case !x.started.Add(-waited).After(end.at):
-		waited += slept // which the system does not count
+		waited += slept // the kernel does not count suspend
 	}
 	switch {
 	case waited < stillMin:
@@ -124,7 +121,7 @@ func (x *exchange) isDue() error {
 	return nil
 }
 
-// noteSlow is told how long an answer took. The next request may have waited for it.
+// noteSlow flags the connection after a slow response, which may have delayed the next request.
 func (x *exchange) noteSlow(took time.Duration) {
 	if took < x.server.still.slowAnswer && !x.http.Response.IsBodyStream() {
 		return

@@ -13,7 +13,7 @@ const (
 	tcpLastAck   = 9
 )
 
-// silenceOf asks the system about a connection.
+// silenceOf reads idle time and connection state from TCP_INFO.
 func silenceOf(c *trackedConn) (silent time.Duration, gone, known bool) {
 	raw, err := c.SyscallConn()
 	if err != nil {

@@ -12,8 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// stream is an answer that a goroutine writes after its handler has returned. It keeps nothing
-// of the exchange.
+// stream is a response written after its handler returns. It must not reference the exchange.
 type stream struct {
 	server    *Server
 	ctx       context.Context
@@ -23,13 +22,12 @@ type stream struct {
 	conn      net.Conn
 	download  bool // see download.go
 	bytesSent func(n int)
-	// gone: a write did not arrive, because the client has left or does not read. The
-	// goroutines that write set it; it is read when they have ended.
+	// gone is set by writers when the client disconnects or stalls, and read after they exit.
 	gone bool
 }
 
-// startStream answers with what write writes. ctx ends with the client's
-// connection, after life, or when the server stops, whichever is first.
+// startStream streams the output of write until the client disconnects, life elapses or base is
+// canceled.
 func (x *exchange) startStream(base context.Context, life time.Duration, contentType string,
 	write func(st *stream, w *bufio.Writer) error,
 ) error {
@@ -53,8 +51,7 @@ func (x *exchange) stream(base context.Context, life time.Duration, contentType 
 			return err
 		}
 	}
-	// From now on the writer sets the deadline for each piece. fasthttp would set one for the
-	// whole answer.
+	// The writer extends the deadline per write; fasthttp's would cover the whole response.
 	if err := x.http.SetWriteDeadline(time.Now().Add(s.limits.StallTimeout)); err != nil {
 		s.leaveStreams(x.call.Caller.Key, download)
 		return err
@@ -75,14 +72,13 @@ func (x *exchange) stream(base context.Context, life time.Duration, contentType 
 	return nil
 }
 
-// streams counts the open streams, in all and for each server key.
+// streams counts open streams, in total and per API key.
 type streams struct {
 	mu    sync.Mutex
 	open  int64          // guarded by mu
 	ofKey map[uint32]int // guarded by mu
 }
 
-// take counts one more of a key, or refuses it; leave counts one less.
 func (s *streams) take(key uint32, most int64, ofKey int, name string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -119,16 +115,15 @@ func (s *Server) leaveStreams(key uint32, download bool) {
 	s.leaveStream(key)
 }
 
-// run is the goroutine's body. fasthttp does not recover its panics, and ends the answer
-// properly whatever happened. So run recovers, and closes the connection after a failure (H5,
-// H6).
+// run calls write. fasthttp neither recovers its panics nor signals truncation, so run recovers and
+// resets the connection on failure (H5, H6).
 func (st *stream) run(w *bufio.Writer, write func(*stream, *bufio.Writer) error) {
 	s := st.server
 	defer st.leave()
 	whole := false
 	defer func() {
 		if cause := recover(); cause != nil {
-			_ = s.recovered(st.call.RequestID, st.route, cause) // the header was sent, so no error can be answered
+			_ = s.recovered(st.call.RequestID, st.route, cause) // too late for an error response
 		}
 		if !whole {
 			st.breakOff()
@@ -141,14 +136,13 @@ func (st *stream) run(w *bufio.Writer, write func(*stream, *bufio.Writer) error)
 	whole = err == nil
 	switch {
 	case whole || errors.Is(err, context.Canceled):
-	case st.gone: // most streams of events end so; other errors followed from it
+	case st.gone: // normal for event streams
 		s.log.Debug("stream client disconnected", "request_id", st.call.RequestID, "route", st.route, "error", err)
 	default:
 		s.log.Warn("stream ended early", "request_id", st.call.RequestID, "route", st.route, "error", err)
 	}
 }
 
-// leave frees what startStream has taken.
 func (st *stream) leave() {
 	st.cancel()
 	st.server.leaveStreams(st.call.Caller.Key, st.download)
@@ -156,8 +150,8 @@ func (st *stream) leave() {
 	st.server.writers.Done()
 }
 
-// streamUntilClosed answers a client that knows no chunks, as many proxies are by default. The
-// end of the answer is that of its connection (RFC 9112, 6.3).
+// streamUntilClosed serves HTTP/1.0 clients, such as many proxies, with a close-delimited body (RFC
+// 9112, 6.3).
 func (x *exchange) streamUntilClosed(st *stream, write func(*stream, *bufio.Writer) error) {
 	if f, ok := st.conn.(*fallbackConn); ok {
 		f.detach()
@@ -165,14 +159,14 @@ func (x *exchange) streamUntilClosed(st *stream, write func(*stream, *bufio.Writ
 	ctx := x.http
 	ctx.SetConnectionClose()
 	ctx.HijackSetNoResponse(true)
-	// Where the connection fails before, fasthttp never calls the function below, and tells nobody.
+	// fasthttp silently skips the hijack handler if the connection fails first.
 	begins := context.AfterFunc(st.ctx, st.leave)
 	ctx.Hijack(func(net.Conn) { // fasthttp closes the connection after it
 		if !begins() {
 			st.breakOff()
 			return
 		}
-		st.linger(0) // a process that is killed ends the connection, and that would pass for the end of the answer
+		st.linger(0) // if the process is killed, reset rather than signal a clean end
 		defer st.linger(-1)
 		st.run(bufio.NewWriterSize(st.conn, writeBufferBytes), func(st *stream, w *bufio.Writer) error {
 			p := progress{st, w}
@@ -187,14 +181,13 @@ func (x *exchange) streamUntilClosed(st *stream, write func(*stream, *bufio.Writ
 	})
 }
 
-// breakOff ends a connection so that its client sees a failure (H6): with a reset, since for some
-// the end of the connection is that of the answer.
+// breakOff resets the connection, since a clean close could look like a complete response (H6).
 func (st *stream) breakOff() {
 	st.linger(0)
 	_ = st.conn.Close()
 }
 
-// linger says how the connection ends when it is closed: with a reset after 0, properly after -1.
+// linger sets SO_LINGER: 0 resets on close, -1 closes gracefully.
 func (st *stream) linger(seconds int) {
 	if tcp, ok := st.conn.(interface{ SetLinger(seconds int) error }); ok {
 		_ = tcp.SetLinger(seconds) // it fails where the connection has ended
@@ -210,8 +203,7 @@ func (st *stream) sent(err error) error {
 	return err
 }
 
-// progress writes to the client and gives it another StallTimeout for each piece. If the client
-// is gone, the stream's context ends.
+// progress extends the deadline by StallTimeout on each write and cancels the stream on failure.
 type progress struct {
 	st *stream
 	w  *bufio.Writer

@@ -12,17 +12,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Releases of Scrip have promised that some members are always there, also as 0 or {}. Voucherify leaves them out of a few
-// answers while they say nothing, and its SDKs tell null from empty. So a key of a project with its defaults gets these answers
-// as they are there. People get the usual ones: the pages rely on them.
+// Scrip guarantees some fields even when 0 or {}. Voucherify omits them from a few responses, and
+// its SDKs distinguish null from empty. API keys of projects with Voucherify defaults get that
+// form. Console users get Scrip's, which the UI relies on.
 
-// headerDefaults marks such an answer.
+// headerDefaults marks a converted response.
 const headerDefaults = "X-Defaults"
 
-// object is a decoded answer, or a part of one.
 type object = map[string]any
 
-// theirShape is what changes in the answer of a route; nil for nothing. docs/openapi.yaml has it as x-voucherify-omits.
+// theirShape returns a route's response transform, or nil. See x-voucherify-omits in
+// docs/openapi.yaml.
 func theirShape(route string) func(object) {
 	switch route {
 	case "campaigns.create":
@@ -43,7 +43,6 @@ func theirShape(route string) func(object) {
 	return nil
 }
 
-// shapeAsTheirs changes the answer where that is wanted.
 func (x *exchange) shapeAsTheirs() {
 	res := &x.http.Response
 	if x.route == nil || res.StatusCode() != fasthttp.StatusOK {
@@ -54,7 +53,7 @@ func (x *exchange) shapeAsTheirs() {
 		return
 	}
 	body, err := reshaped(res.Body(), change)
-	if err != nil { // the usual form says the same
+	if err != nil { // the original is equivalent
 		x.server.log.Error("failed to convert a response", "route", x.route.name, "error", err)
 		return
 	}
@@ -85,7 +84,7 @@ func theirCustomer(customer object) {
 	}
 }
 
-// theirRule has no items that it does not name, and says how its rules are joined.
+// theirRule omits empty targets and makes the rule logic explicit.
 func theirRule(rule object) {
 	omitEmpty(rule, "assignments_count")
 	targets := member(rule, "applicable_to")
@@ -98,7 +97,7 @@ func theirRule(rule object) {
 	}
 }
 
-// theirOrder has no figures of discounts before something is redeemed on it.
+// theirOrder omits discount amounts until the order has a redemption.
 func theirOrder(order object) {
 	if omitEmpty(order, "metadata"); order["redemptions"] != nil {
 		return
@@ -108,7 +107,8 @@ func theirOrder(order object) {
 	lines, _ := order["items"].([]any)
 	for _, one := range lines {
 		line, _ := one.(object)
-		if omitEmpty(line, "applied_discount_amount"); line["price"] == nil { // else 0 is what it costs
+		// otherwise 0 is a real amount
+		if omitEmpty(line, "applied_discount_amount"); line["price"] == nil {
 			omitEmpty(line, "amount", "subtotal_amount")
 		}
 	}
@@ -120,7 +120,7 @@ func omitUndiscounted(order object) {
 	}
 }
 
-// member is nil where there is no such object.
+// member returns a nested object, or nil.
 func member(of object, name string) object {
 	found, _ := of[name].(object)
 	return found
@@ -134,7 +134,6 @@ func omitEmpty(of object, names ...string) {
 	}
 }
 
-// isEmpty reports nothing, 0, [] and {}.
 func isEmpty(v any) bool {
 	switch v := v.(type) {
 	case json.Number:

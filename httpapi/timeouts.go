@@ -10,10 +10,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// requestContexts hands out contexts that end after a timeout. A context for each request
-// costs five allocations and a timer. Here all requests of one deadlineStep share a context,
-// whose deadline is that of the last of them. At most timeout/deadlineStep+1 contexts exist
-// at once.
+// requestContexts shares one timeout context among the requests of each deadlineStep, saving five
+// allocations and a timer per request. At most timeout/deadlineStep+1 exist at once.
 type requestContexts struct {
 	base    context.Context
 	timeout time.Duration
@@ -22,7 +20,7 @@ type requestContexts struct {
 
 type sharedContext struct {
 	ctx context.Context
-	// until is the end of the step in which the context is handed out.
+	// until is the end of the context's step.
 	until time.Time
 }
 
@@ -37,8 +35,7 @@ func (r *requestContexts) at(now time.Time) context.Context {
 	ctx, cancel := context.WithDeadline(r.base, until.Add(r.timeout))
 	next := &sharedContext{ctx: ctx, until: until}
 	if !r.current.CompareAndSwap(shared, next) {
-		// Another request has made the context of this step. This one must not leave a timer
-		// behind.
+		// Lost the race; release the timer.
 		cancel()
 		return r.at(now)
 	}
@@ -48,17 +45,16 @@ func (r *requestContexts) at(now time.Time) context.Context {
 	return ctx
 }
 
-// until returns a context of its own, for a request that has less time than others.
+// until returns an unshared context for a request with a shortened deadline.
 func (r *requestContexts) until(at time.Time) context.Context {
 	ctx, cancel := context.WithDeadline(r.base, at)
 	context.AfterFunc(ctx, cancel)
 	return ctx
 }
 
-// fasthttp sets three deadlines for a request: idle, reading, writing. Each moves a timer of
-// the runtime, which costs as much as evaluating a discount. Here a deadline is a number, and
-// one goroutine checks the numbers of all connections from time to time. So a connection may
-// live a little longer than its deadline. No promise depends on that.
+// fasthttp sets three deadlines per request, and each timer update costs as much as evaluating a
+// discount. Deadlines are instead stored as integers and swept periodically by one goroutine. They
+// may fire slightly late, which no guarantee depends on.
 
 const (
 	// sweepsPerTimeout keeps the error of the shortest timeout under a tenth.
@@ -73,16 +69,16 @@ func (l *Limits) sweepEvery() time.Duration {
 	return min(max(shortest/sweepsPerTimeout, sweepMin), sweepMax)
 }
 
-// deadline is one of a connection's two.
+// deadline is a swept read or write deadline.
 type deadline struct {
 	at atomic.Int64 // Unix time in nanoseconds; 0 for none; deadlineEnforced
 	mu sync.Mutex   // held while the socket's own deadline is changed
 }
 
-// deadlineEnforced stands for a deadline that has passed and was enforced.
+// deadlineEnforced marks a deadline that has fired.
 const deadlineEnforced = -1
 
-// longAgo is a deadline that ends whatever waits for a connection.
+// longAgo returns a past deadline, which unblocks pending I/O.
 func longAgo() time.Time { return time.Unix(1, 0) }
 
 // set moves the deadline. enforce sets the socket's own deadline; set calls it only to undo
@@ -101,7 +97,7 @@ func (d *deadline) set(t time.Time, enforce func(time.Time) error) error {
 	return enforce(time.Time{})
 }
 
-// sweep enforces the deadline if it has passed and nobody moves it meanwhile.
+// sweep enforces an expired deadline unless it changes concurrently.
 func (d *deadline) sweep(now int64, enforce func(time.Time) error) {
 	at := d.at.Load()
 	if at <= 0 || at > now {
@@ -118,7 +114,7 @@ func (d *deadline) sweep(now int64, enforce func(time.Time) error) {
 type timedConn struct {
 	trackedConn
 	reading, writing deadline
-	fast             atomic.Pointer[fastConn] // reads it; nil: fasthttp does
+	fast             atomic.Pointer[fastConn] // nil when served by fasthttp
 }
 
 // SetReadDeadline implements net.Conn, to the precision of a sweep.
@@ -131,8 +127,8 @@ func (c *timedConn) SetWriteDeadline(t time.Time) error {
 	return c.writing.set(t, c.TCPConn.SetWriteDeadline)
 }
 
-// enforceReading ends whatever waits for bytes. In the event loop nothing does, so the
-// connection's own reader comes back and meets the deadline.
+// enforceReading unblocks reads. A connection in the event loop returns to its reader to observe
+// the deadline.
 func (c *timedConn) enforceReading(t time.Time) error {
 	err := c.TCPConn.SetReadDeadline(t)
 	if fast := c.fast.Load(); fast != nil {
@@ -146,9 +142,8 @@ func (c *timedConn) sweep(now int64) {
 	c.writing.sweep(now, c.TCPConn.SetWriteDeadline)
 }
 
-// track is fasthttp's ConnState. When a request begins, it sets a new deadline for writing:
-// fasthttp may write before the answer (100 Continue, answers that it has held back), and the
-// deadline of the answer before may have passed while the client was quiet.
+// track is fasthttp's ConnState hook. It renews the write deadline, which may have expired while
+// idle, because fasthttp can write 100 Continue or buffered responses before the handler returns.
 func (s *Server) track(conn net.Conn, state fasthttp.ConnState) {
 	if state == fasthttp.StateActive {
 		_ = conn.SetWriteDeadline(time.Now().Add(s.limits.WriteTimeout)) // fails if it is closed

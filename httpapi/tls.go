@@ -11,9 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 )
 
-// ServeTLS is Serve for clients that speak TLS, to whom the server shows the certificate.
-//
-// Its connections are served by fasthttp alone: the fast path reads the socket itself.
+// ServeTLS is like Serve but uses TLS. The fast path needs the raw socket and is not used.
 func (s *Server) ServeTLS(ln net.Listener, certificate *certfiles.Pair) error {
 	s.certificate.Store(certificate)
 	c := certificate.Server()
@@ -21,7 +19,7 @@ func (s *Server) ServeTLS(ln net.Listener, certificate *certfiles.Pair) error {
 	return s.accept(ln, func(conn net.Conn) { s.serveTLSConn(conn, c) })
 }
 
-// serveTLSConn serves a connection to its end. It counts from its first byte, as others do.
+// serveTLSConn counts conn against the limits before the handshake, then serves it.
 func (s *Server) serveTLSConn(conn net.Conn, c *tls.Config) {
 	below, ok := conn.(*timedConn)
 	if !ok {
@@ -32,7 +30,7 @@ func (s *Server) serveTLSConn(conn net.Conn, c *tls.Config) {
 		if tooMany != "" {
 			s.logTooMany(below, tooMany)
 		}
-		_ = below.Close() // an answer would cost a handshake
+		_ = below.Close() // a response would cost a handshake
 		return
 	}
 	defer s.conns.remove(below)
@@ -46,10 +44,10 @@ func (s *Server) serveTLSConn(conn net.Conn, c *tls.Config) {
 		_ = below.Close() // whatever was wrong with it was logged
 		return
 	}
-	_ = s.http.ServeConn(secure) // its errors were answered or logged
+	_ = s.http.ServeConn(secure) // errors were already reported
 }
 
-// certificateEnd is what a metric shows, so that somebody renews the certificate in time.
+// certificateEnd returns the expiry in Unix seconds, or 0 without TLS.
 func (s *Server) certificateEnd() float64 {
 	if c := s.certificate.Load(); c != nil {
 		return float64(c.End().Unix())
@@ -57,10 +55,9 @@ func (s *Server) certificateEnd() float64 {
 	return 0
 }
 
-// plainAnswer is for people who forgot the s of https.
 const plainAnswer = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\nThis port speaks HTTPS: begin the address with https://\n"
 
-// answerPlain answers a client that began with HTTP in place of TLS.
+// answerPlain responds to plain HTTP on a TLS port.
 func answerPlain(err error) {
 	var header tls.RecordHeaderError
 	if !errors.As(err, &header) || header.Conn == nil {
@@ -72,15 +69,14 @@ func answerPlain(err error) {
 	}
 }
 
-// tlsConn is a connection with TLS on it.
 type tlsConn struct {
 	*tls.Conn
 	below  *timedConn
 	broken atomic.Bool
 }
 
-// SetLinger is that of the connection below. With 0 its client sees a failure when it is
-// closed, and not the end that TLS would say.
+// SetLinger sets SO_LINGER. With 0, Close also skips close_notify so that the client sees a
+// failure.
 func (c *tlsConn) SetLinger(seconds int) error {
 	c.broken.Store(seconds == 0)
 	return c.below.SetLinger(seconds)

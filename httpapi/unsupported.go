@@ -9,18 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Voucherify has more paths than Scrip. They are refused with a hint (notFound).
-
-// unsupportedPost is a path of Voucherify that would otherwise reach another route, which
-// would take its last word for a code or not allow the method.
+// unsupportedPost is an unsupported Voucherify path that would otherwise match another route, such
+// as {code}.
 type unsupportedPost struct {
 	path string
-	// instead is the call that does the same here.
+	// instead is the equivalent Scrip endpoint.
 	instead string
 }
 
-// unsupportedPosts has those of every version of the API. Older clients
-// switch codes on and off by a path with the action alone; the code or campaign is in the body.
+// unsupportedPosts covers all API versions. Legacy clients send the code or campaign in the body.
 func unsupportedPosts() []unsupportedPost {
 	return []unsupportedPost{
 		{"/v1/vouchers/enable", "POST /v1/vouchers/{code}/enable"},
@@ -28,15 +25,13 @@ func unsupportedPosts() []unsupportedPost {
 	}
 }
 
-// refuse changes nothing, and names the call to make instead.
 func (u unsupportedPost) refuse(x *exchange) error {
 	e := notServed(u.path)
 	e.Details = fasthttp.MethodPost + " " + u.path + " is not served. Instead: " + u.instead
 	return e
 }
 
-// notFound answers a path that is not served. A path of Voucherify exists, and is only not
-// supported.
+// notFound returns not_supported under Voucherify's prefixes, and not_found elsewhere.
 func notFound(x *exchange) error {
 	path := string(x.http.Request.URI().PathOriginal())
 	theirs := []string{"/v1/", "/client/v1/", "/management/v1/"}
@@ -46,15 +41,13 @@ func notFound(x *exchange) error {
 	return refuse(wire.KeyNotFound, "There is no such path")
 }
 
-// notServed says that Voucherify has the path and Scrip has not, which is more than not_found
-// says.
 func notServed(path string) *wire.Error {
 	e := refuse(wire.KeyNotSupported, "This server does not serve "+path+"; see /docs for all endpoints. Coupons and gift cards are under /v1/vouchers")
 	e.Code = fasthttp.StatusNotFound
 	return e
 }
 
-// firstSegments keeps the first segments of a path: what follows may be a code.
+// firstSegments truncates a path, since later segments may be codes.
 func firstSegments(path string, count int) string {
 	parts := strings.SplitN(path, "/", count+1)
 	if len(parts) > count {

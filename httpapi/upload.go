@@ -16,16 +16,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// importCampaignCSV is POST /v1/campaigns/{campaignId}/importCSV.
+// importCampaignCSV handles POST /v1/campaigns/{campaignId}/importCSV.
 func importCampaignCSV(x *exchange) error { return importInto(x, engine.FormatCSV) }
 
-// importCampaign is POST /v1/campaigns/{campaignId}/import.
+// importCampaign handles POST /v1/campaigns/{campaignId}/import.
 func importCampaign(x *exchange) error { return importInto(x, engine.FormatJSON) }
 
-// importVouchersCSV is POST /v1/vouchers/importCSV: standalone vouchers.
+// importVouchersCSV handles POST /v1/vouchers/importCSV, for standalone vouchers.
 func importVouchersCSV(x *exchange) error { return importAs(x, "", engine.FormatCSV) }
 
-// importVouchers is POST /v1/vouchers/import.
+// importVouchers handles POST /v1/vouchers/import.
 func importVouchers(x *exchange) error { return importAs(x, "", engine.FormatJSON) }
 
 func importInto(x *exchange, format engine.ImportFormat) error {
@@ -51,7 +51,7 @@ func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 	return x.importFile(req)
 }
 
-// importFile gives the engine the file of the request, and answers with the job, or with the report of a dry run.
+// importFile imports the upload and responds with the job or dry-run report.
 func (x *exchange) importFile(req *engine.ImportRequest) error {
 	var job *wire.Accepted
 	var report *wire.ImportReport
@@ -77,7 +77,6 @@ func (x *exchange) importFile(req *engine.ImportRequest) error {
 	return x.answer(job, nil)
 }
 
-// namesIn reads names with commas between them.
 func namesIn(list string) (names []string) {
 	for name := range strings.SplitSeq(list, ",") {
 		if name = strings.TrimSpace(name); name != "" {
@@ -96,7 +95,7 @@ func (x *exchange) receive(take func(file io.Reader) (*wire.Accepted, error)) er
 	return x.answer(job, err)
 }
 
-// takeFile gives the engine the file as it arrives. The server does not hold it in memory.
+// takeFile streams the upload to take without buffering it.
 func (x *exchange) takeFile(take func(file io.Reader) error) error {
 	up := &upload{
 		in: x.http.RequestBodyStream(), limit: x.server.limits.UploadBytes, left: x.server.limits.UploadBytes,
@@ -115,8 +114,7 @@ func (x *exchange) takeFile(take func(file io.Reader) error) error {
 	if err != nil {
 		return up.reason(x.http, err)
 	}
-	// A large file takes longer than RequestTimeout, so this is not the request's context.
-	// StallTimeout bounds an upload instead.
+	// Uploads can outlast RequestTimeout and are limited by StallTimeout instead.
 	err = take(file)
 	x.received, x.bodyDone = up.taken, up.broken()
 	if err != nil {
@@ -125,8 +123,8 @@ func (x *exchange) takeFile(take func(file io.Reader) error) error {
 	return nil
 }
 
-// file finds the file in the body: the body itself, or the part named file of a
-// multipart form. A part named campaign stands before it.
+// file returns the raw body or the multipart "file" part. An optional "campaign" part must precede
+// it.
 func (x *exchange) file(body *upload) (io.Reader, error) {
 	media, err := x.contentType()
 	if err != nil {
@@ -153,7 +151,7 @@ func (x *exchange) file(body *upload) (io.Reader, error) {
 		case "file":
 			x.fileName = part.FileName()
 			return &formFile{part, body}, nil
-		case "campaign": // which all codes of an import go to
+		case "campaign": // destination of the imported codes
 			if x.campaignPart, err = io.ReadAll(io.LimitReader(part, campaignPartBytesMax+1)); err != nil {
 				return nil, formError(err)
 			}
@@ -187,8 +185,7 @@ func formBoundary(h *fasthttp.RequestHeader, in *bufio.Reader) (string, error) {
 	return string(boundary), nil
 }
 
-// formError keeps an error of the connection. Any other error means that the form cannot be
-// read.
+// formError passes connection errors through and reports the rest as a malformed form.
 func formError(err error) error {
 	var failed *uploadError
 	if errors.As(err, &failed) {
@@ -197,14 +194,14 @@ func formError(err error) error {
 	return refuse(wire.KeyInvalidPayload, "The multipart form cannot be read")
 }
 
-// formFile is the file's part of a form. An error that ends it early is noted in the upload, so
-// it is not lost when the engine wraps it.
+// formFile is the multipart file. It records errors on the upload so that they survive the engine's
+// wrapping.
 type formFile struct {
 	part io.Reader
 	up   *upload
 }
 
-// Size is the size of the whole form, which is a little more.
+// Size approximates the file size by that of the form.
 func (f *formFile) Size() int64 { return f.up.Size() }
 
 func (f *formFile) Read(p []byte) (int, error) {
@@ -215,16 +212,15 @@ func (f *formFile) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// upload is a body that is read as it arrives. It tells a file that ended early from a complete
-// one (H6), which fasthttp does not.
+// upload is a streamed body that, unlike fasthttp, detects truncation (H6).
 type upload struct {
 	in      io.Reader
 	limit   int64
-	left    int64 // of the limit
-	missing int   // of the announced length; 0 when none was announced
+	left    int64 // bytes remaining under limit
+	missing int   // unread bytes of Content-Length; 0 if unknown
 	taken   int
 	extend  func() error // gives the client another StallTimeout
-	err     error        // what ended it, other than its proper end
+	err     error        // first error other than a clean EOF
 }
 
 // uploadError marks an error of the client's connection, so that it is recognised after the
@@ -270,14 +266,13 @@ func (u *upload) failed(err error) error {
 // broken reports that the connection failed, so that nothing more will arrive.
 func (u *upload) broken() bool { return u.err != nil && u.left >= 0 }
 
-// reason returns the error to answer with: that of the connection if there was one, otherwise
-// err. After an error of the connection the rest of the body is not awaited.
+// reason prefers the upload's own error to err, and closes a broken connection without draining it.
 func (u *upload) reason(ctx *fasthttp.RequestCtx, err error) error {
 	if u.err == nil {
 		return err
 	}
 	if u.broken() {
-		ctx.SetConnectionClose() // it is the connection that failed
+		ctx.SetConnectionClose()
 	}
 	return bodyError(errors.Unwrap(u.err))
 }

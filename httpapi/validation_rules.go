@@ -10,41 +10,40 @@ func createRule(x *exchange) error { return answered(x, x.server.engine.CreateVa
 func getRule(x *exchange) error    { return readOne(x, x.server.engine.ValidationRule) }
 func deleteRule(x *exchange) error { return deleteOne(x, x.server.engine.DeleteValidationRule) }
 
-// updateRule is PUT /v1/validation-rules/{ruleId}. After its answer every redemption follows
-// the new rule (P7).
+// updateRule handles PUT /v1/validation-rules/{ruleId}. All later redemptions see the change (P7).
 func updateRule(x *exchange) error { return putOne(x, x.server.engine.UpdateValidationRule) }
 
-// listRules is GET /v1/validation-rules.
+// listRules handles GET /v1/validation-rules.
 func listRules(x *exchange) error {
 	q := x.query()
 	page := q.page("updated_at", "name").Between(q.instant("start_date"), q.instant("end_date"))
 	return found(x, q, page, x.server.engine.ValidationRules)
 }
 
-// assignRule is POST /v1/validation-rules/{ruleId}/assignments. What follows the rule already
-// goes on, so that force changes nothing.
+// assignRule handles POST /v1/validation-rules/{ruleId}/assignments. Existing assignments are kept,
+// so force has no effect.
 func assignRule(x *exchange) error { return putOne(x, x.server.engine.AssignValidationRule) }
 
-// unassignRule is DELETE /v1/validation-rules/{ruleId}/assignments/{assignmentId}.
+// unassignRule handles DELETE /v1/validation-rules/{ruleId}/assignments/{assignmentId}.
 func unassignRule(x *exchange) error {
 	return deleteWithin(x, assignmentID, x.server.engine.UnassignValidationRule)
 }
 
-// listAssignments is GET /v1/validation-rules/{ruleId}/assignments.
+// listAssignments handles GET /v1/validation-rules/{ruleId}/assignments.
 func listAssignments(x *exchange) error {
 	q := x.query()
 	page := q.page()
 	return foundWithin(x, q, page, x.server.engine.ValidationRuleAssignments)
 }
 
-// listAllAssignments is GET /v1/validation-rules-assignments.
+// listAllAssignments handles GET /v1/validation-rules-assignments.
 func listAllAssignments(x *exchange) error {
 	q := x.query()
 	query := engine.AssignmentQuery{Rule: q.text("rule"), Related: q.text("related_object_id"), Page: q.page()}
 	return found(x, q, query, x.server.engine.RuleAssignments)
 }
 
-// testRule is POST /v1/validation-rules/{ruleId}/test.
+// testRule handles POST /v1/validation-rules/{ruleId}/test.
 func testRule(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
@@ -55,13 +54,13 @@ func testRule(x *exchange) error {
 		return err
 	}
 	if (len(req.Rules) > 0 || req.Last.Or(0) > 0) && !x.call.Caller.May(staff.Offers, staff.Read) {
-		return refuse(wire.KeyForbidden, x.who()+" can only test saved rules, on orders sent in the request") // others would be questions about customers
+		// anything else could probe customer data
+		return refuse(wire.KeyForbidden, x.who()+" can only test saved rules, on orders sent in the request")
 	}
 	return x.answer(x.server.engine.TestValidationRule(x.ctx, x.call, id, req))
 }
 
-// validateRule is POST /v1/validation-rules/{ruleId}/validation, which older clients call: one
-// order, and a short answer.
+// validateRule handles the legacy POST /v1/validation-rules/{ruleId}/validation.
 func validateRule(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {

@@ -8,10 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// createVoucher is POST /v1/vouchers. The code is generated unless the body has one.
+// createVoucher handles POST /v1/vouchers, generating a code if the body has none.
 func createVoucher(x *exchange) error { return createVoucherAs(x, "") }
 
-// createVoucherWithCode is POST /v1/vouchers/{code}.
+// createVoucherWithCode handles POST /v1/vouchers/{code}.
 func createVoucherWithCode(x *exchange) error {
 	code, err := x.codeParam()
 	if err != nil {
@@ -39,8 +39,7 @@ func newVoucher(x *exchange) (*wire.VoucherCreate, error) {
 	return req, err
 }
 
-// oneCode returns the code of the path or of the body. If both are given and differ, either could
-// be the wrong one, so the request is refused.
+// oneCode returns the code from the path or body, rejecting a mismatch.
 func oneCode(path, body string) (string, error) {
 	if path != "" && body != "" && path != body {
 		return "", refuseField(wire.KeyInvalidPayload, "code", "code differs from the code in the path")
@@ -60,16 +59,16 @@ func decode[T any](x *exchange) (*T, error) {
 	return into, nil
 }
 
-// getVoucher is GET /v1/vouchers/{code}.
+// getVoucher handles GET /v1/vouchers/{code}.
 func getVoucher(x *exchange) error { return readOne(x, x.server.engine.Voucher) }
 
-// updateVoucher is PUT /v1/vouchers/{code}.
+// updateVoucher handles PUT /v1/vouchers/{code}.
 func updateVoucher(x *exchange) error { return putOne(x, x.server.engine.UpdateVoucher) }
 
-// deleteVoucher is DELETE /v1/vouchers/{code}.
+// deleteVoucher handles DELETE /v1/vouchers/{code}.
 func deleteVoucher(x *exchange) error { return deleteOne(x, x.server.engine.DeleteVoucher) }
 
-// listVouchers is GET /v1/vouchers.
+// listVouchers handles GET /v1/vouchers.
 func listVouchers(x *exchange) error {
 	q := x.query()
 	q.unsupported("code_query", "ids", "campaign_type")
@@ -89,10 +88,10 @@ func listVouchers(x *exchange) error {
 	return found(x, q, find, x.server.engine.Vouchers)
 }
 
-// enableVoucher is POST /v1/vouchers/{code}/enable.
+// enableVoucher handles POST /v1/vouchers/{code}/enable.
 func enableVoucher(x *exchange) error { return switchVoucher(x, true) }
 
-// disableVoucher is POST /v1/vouchers/{code}/disable.
+// disableVoucher handles POST /v1/vouchers/{code}/disable.
 func disableVoucher(x *exchange) error { return switchVoucher(x, false) }
 
 func switchVoucher(x *exchange, on bool) error {
@@ -103,7 +102,7 @@ func switchVoucher(x *exchange, on bool) error {
 	return x.answer(x.server.engine.SetVoucherEnabled(x.ctx, x.call, code, on))
 }
 
-// releaseSession is DELETE /v1/vouchers/{code}/sessions/{sessionKey}.
+// releaseSession handles DELETE /v1/vouchers/{code}/sessions/{sessionKey}.
 func releaseSession(x *exchange) error {
 	code, err := x.codeParam()
 	if err != nil {
@@ -116,33 +115,31 @@ func releaseSession(x *exchange) error {
 	return x.done(x.server.engine.ReleaseSession(x.ctx, x.call, code, session))
 }
 
-// endSession is DELETE /v1/sessions/{sessionKey}.
+// endSession handles DELETE /v1/sessions/{sessionKey}.
 func endSession(x *exchange) error { return deleteOne(x, x.server.engine.EndSession) }
 
-// changeBalance is POST /v1/vouchers/{code}/balance.
+// changeBalance handles POST /v1/vouchers/{code}/balance.
 func changeBalance(x *exchange) error { return putOne(x, x.server.engine.ChangeBalance) }
 
-// listTransactions is GET /v1/vouchers/{code}/transactions. Voucherify's parameter for the next
-// page is starting_after_id, which is the cursor here.
+// listTransactions handles GET /v1/vouchers/{code}/transactions.
 func listTransactions(x *exchange) error {
 	q := x.query()
 	page := q.pageAfterID("id")
 	return foundWithin(x, q, page, x.server.engine.Transactions)
 }
 
-// liability is GET /v1/liability: the balances owed on gift cards, and their changes.
+// liability handles GET /v1/liability.
 func liability(x *exchange) error {
 	q := x.query()
 	find := engine.LiabilityQuery{Campaign: q.text("campaign"), From: q.instant("from"), To: q.instant("to")}
 	return found(x, q, find, x.server.engine.Liability)
 }
 
-// voucherTimeline is GET /v1/vouchers/{code}/timeline: its events.
+// voucherTimeline handles GET /v1/vouchers/{code}/timeline.
 func voucherTimeline(x *exchange) error {
 	return listOfCode(x, x.server.engine.Timeline)
 }
 
-// listOfCode answers with a page of a list that the engine has for the code in the path.
 func listOfCode[T any](x *exchange, read func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) error {
 	q := x.query()
 	return foundWithin(x, q, q.page(), read)

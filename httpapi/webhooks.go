@@ -32,7 +32,6 @@ func webhookRoutes() []route {
 	}
 }
 
-// ofWebhook calls f with the webhook that the path names.
 func ofWebhook[R any](x *exchange, f func(id string) (*R, error)) error {
 	id, err := x.pathParam("webhookId")
 	if err != nil {
@@ -45,20 +44,20 @@ func ofWebhook[R any](x *exchange, f func(id string) (*R, error)) error {
 	return x.json(out)
 }
 
-// listWebhooks is GET /management/v1/projects/{projectId}/webhooks.
+// listWebhooks handles GET /management/v1/projects/{projectId}/webhooks.
 func listWebhooks(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.Webhook], error) { return x.server.engine.Webhooks(x.ctx, x.call) })
 }
 
-// createWebhook is POST /management/v1/projects/{projectId}/webhooks.
+// createWebhook handles POST /management/v1/projects/{projectId}/webhooks.
 func createWebhook(x *exchange) error { return answered(x, x.server.engine.CreateWebhook) }
 
-// getWebhook is GET /management/v1/projects/{projectId}/webhooks/{webhookId}.
+// getWebhook handles GET /management/v1/projects/{projectId}/webhooks/{webhookId}.
 func getWebhook(x *exchange) error {
 	return ofWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.Webhook(x.ctx, x.call, id) })
 }
 
-// updateWebhook is PUT /management/v1/projects/{projectId}/webhooks/{webhookId}.
+// updateWebhook handles PUT /management/v1/projects/{projectId}/webhooks/{webhookId}.
 func updateWebhook(x *exchange) error {
 	req, err := decode[wire.WebhookPut](x)
 	if err != nil {
@@ -67,7 +66,7 @@ func updateWebhook(x *exchange) error {
 	return ofWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.UpdateWebhook(x.ctx, x.call, id, req) })
 }
 
-// deleteWebhook is DELETE /management/v1/projects/{projectId}/webhooks/{webhookId}.
+// deleteWebhook handles DELETE /management/v1/projects/{projectId}/webhooks/{webhookId}.
 func deleteWebhook(x *exchange) error {
 	id, err := x.pathParam("webhookId")
 	if err != nil {
@@ -76,7 +75,7 @@ func deleteWebhook(x *exchange) error {
 	return x.done(x.server.engine.DeleteWebhook(x.ctx, x.call, id))
 }
 
-// listDeliveries is GET /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries.
+// listDeliveries handles GET /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries.
 func listDeliveries(x *exchange) error {
 	id, err := x.pathParam("webhookId")
 	if err != nil {
@@ -87,7 +86,8 @@ func listDeliveries(x *exchange) error {
 	})
 }
 
-// sendAgain is POST /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{eventId}.
+// sendAgain handles POST
+// /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{eventId}.
 func sendAgain(x *exchange) error {
 	event, err := x.pathParam("eventId")
 	if err != nil {

@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// compiled is what a row means.
 type compiled struct {
 	spec shard.Spec
 	bad  *wire.Error
@@ -18,9 +17,8 @@ type compiled struct {
 	done bool
 }
 
-// compileAhead compiles the rows that bring customers along, all at the same time: each customer whom
-// nobody knows yet is written to the log, and those that wait together come to the disk together.
-// Without such a row the result is nil.
+// compileAhead concurrently compiles rows that reference customers, so their log writes are
+// batched. It returns nil if there are none.
 func (w *work) compileAhead(ctx context.Context, rows []placed) []compiled {
 	var out []compiled
 	crew := newCrew(rowsAtOnce)
@@ -43,15 +41,15 @@ func (w *work) compileAhead(ctx context.Context, rows []placed) []compiled {
 			return nil
 		})
 		if err != nil {
-			c.err = err // nobody compiles it
+			c.err = err
 		}
 	}
 	_ = crew.wait() // each row has its own error
 	return out
 }
 
-// customersOf is what a row calls its customers. Rows that share a name are compiled in their order,
-// so that the second finds whom the first has made.
+// customersOf returns the row's ordering keys. Rows that share a customer compile in order, so it
+// is created once.
 func customersOf(item *wire.VoucherImport) (names []coupon.Hash) {
 	add := func(texts ...string) {
 		for _, text := range texts {

@@ -13,21 +13,19 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// A backup needs of the spool what the jobs of its catalog go on with: the upload,
-// which never changes, and the list of failed rows as it stood at the cut. A longer
-// list would name rows as refused by chunks that the backup's shards have yet to
-// apply; then the same rows would be created and told as failed (J1). By J3 the
-// list that is on disk at the cut holds all that the chunks applied by then need.
+// A backup includes each active job's upload and its reject list as of the snapshot. A longer list
+// could name rows from chunks that the backed-up shards have not applied, which would then be both
+// created and rejected (J1). By J3 the list covers all applied chunks.
 
-// SpoolFile is one file of the spool in a backup.
+// SpoolFile describes a spool file in a backup.
 type SpoolFile struct {
 	Name   string            `json:"name"`
 	Bytes  int64             `json:"bytes"`
 	Digest catalog.Digest256 `json:"sha256"`
 }
 
-// Held are the files of the jobs under way, as long as they were at the cut. They
-// can be read until Close, also those that a job has removed since.
+// Held pins the files of active jobs at their snapshot lengths. They are readable until Close, even
+// if removed.
 type Held struct {
 	files []heldFile
 }
@@ -40,9 +38,8 @@ type heldFile struct {
 	fs   vfs.FS
 }
 
-// Hold opens the files of all unfinished jobs. The caller sees to it that no chunk
-// is on the way and no job ends until Hold returns. It costs a few system calls a
-// job, at most catalog.JobsActiveMax times. Close what it returns.
+// Hold opens the files of all unfinished jobs, at a few system calls each. No chunk may be in
+// flight and no job may finish during the call. The caller must close the result.
 func (r *Runner) Hold() (*Held, error) {
 	h := &Held{}
 	for _, job := range r.cfg.Host.ActiveJobs() {
@@ -58,8 +55,8 @@ func (r *Runner) Hold() (*Held, error) {
 	return h, nil
 }
 
-// open adds a file, if it is there: a job that has not begun has no list, and one
-// whose upload is lost fails here as it will in the backup.
+// open skips missing files: an unstarted job has no reject list, and a job without its upload fails
+// either way.
 func (h *Held) open(r *Runner, name string) error {
 	f, err := r.cfg.FS.Open(r.path(name), vfs.SequentialReadsOption)
 	if errors.Is(err, os.ErrNotExist) {
@@ -76,9 +73,8 @@ func (h *Held) open(r *Runner, name string) error {
 	return nil
 }
 
-// Each hands out the files. What open gives of an upload is the file that is held. Of a list of rows
-// that failed it is the newest: a job that is ahead of its list would lose some, and finds out
-// again what the list has already.
+// Each visits the files. open returns the pinned copy of an upload but the current reject list,
+// because a list that lags its job would lose rows, while repeats are deduplicated.
 func (h *Held) Each(visit func(name string, size int64, open func() (io.ReadCloser, error))) {
 	for _, f := range h.files {
 		open := func() (io.ReadCloser, error) { return io.NopCloser(io.NewSectionReader(f.file, 0, f.size)), nil }
@@ -89,7 +85,7 @@ func (h *Held) Each(visit func(name string, size int64, open func() (io.ReadClos
 	}
 }
 
-// Close lets the files go.
+// Close releases the files.
 func (h *Held) Close() (err error) {
 	for _, f := range h.files {
 		err = errors.Join(err, f.file.Close())
@@ -98,9 +94,8 @@ func (h *Held) Close() (err error) {
 	return err
 }
 
-// CopyTo writes the files into a new directory of dst and returns what they are.
-// They are on disk with their names on return. The directory above is there.
-// Without files none is made.
+// CopyTo durably copies the files to a new directory, whose parent must exist. It creates nothing
+// if there are no files.
 func (h *Held) CopyTo(dst vfs.FS, dir string) ([]SpoolFile, error) {
 	if len(h.files) == 0 {
 		return nil, nil
@@ -122,8 +117,7 @@ func (h *Held) CopyTo(dst vfs.FS, dir string) ([]SpoolFile, error) {
 	return out, errors.Join(durable.SyncDir(dst, dir), durable.SyncDir(dst, dst.PathDir(dir)))
 }
 
-// RestoreSpool makes the folder of a spool from a backup's files, which are
-// verified on the way. Names that no spool has are refused.
+// RestoreSpool recreates a spool directory from a backup, verifying file names and digests.
 func RestoreSpool(fs vfs.FS, from, dir string, files []SpoolFile) error {
 	if len(files) == 0 {
 		return nil
@@ -139,7 +133,7 @@ func RestoreSpool(fs vfs.FS, from, dir string, files []SpoolFile) error {
 	return errors.Join(durable.SyncDir(fs, dir), durable.SyncDir(fs, fs.PathDir(dir)))
 }
 
-// VerifySpool reads the files of a backup.
+// VerifySpool checks the sizes and digests of a backup's spool files.
 func VerifySpool(fs vfs.FS, from string, files []SpoolFile) error {
 	for _, f := range files {
 		src, err := fs.Open(fs.PathJoin(from, f.Name), vfs.SequentialReadsOption)
@@ -179,7 +173,7 @@ func restoreFile(fs vfs.FS, from, dir string, f SpoolFile) (err error) {
 	return nil
 }
 
-// copyFile writes a file and syncs its bytes.
+// copyFile writes and syncs a file.
 func copyFile(dst vfs.FS, path string, src io.Reader) (digest catalog.Digest256, n int64, err error) {
 	plain, err := dst.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {

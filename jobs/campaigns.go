@@ -12,12 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An import without a campaign may have rows that name theirs. What such a campaign gives and how
-// long is found out while the file is studied; the engine creates it together with the job.
+// Rows may name their own campaigns. Analysis infers the terms, and the engine creates the
+// campaigns with the job.
 
 func campaignIn(row *wire.VoucherImport) string { return cmp.Or(row.Campaign, row.CampaignID) }
 
-// campaignOf finds it. One that was deleted ends the job, as it does where the job has only one.
+// campaignOf fails the job if the campaign was deleted.
 func (w *work) campaignOf(name string) (*catalog.Campaign, error) {
 	if name == "" {
 		return w.campaign()
@@ -29,7 +29,6 @@ func (w *work) campaignOf(name string) (*catalog.Campaign, error) {
 	return c, nil
 }
 
-// headOf is head for a chunk of one campaign.
 func (w *work) headOf(c *chunk) (*shard.Import, error) {
 	campaign, err := w.campaignOf(c.campaign)
 	if err != nil {
@@ -42,36 +41,35 @@ func (w *work) headOf(c *chunk) (*shard.Import, error) {
 	return q, nil
 }
 
-// CampaignFound is a campaign that rows of a file name.
+// CampaignFound is a campaign referenced by a file's rows.
 type CampaignFound struct {
 	Name  string
 	Codes int64
-	// Text is the campaign itself, as an export has it; "" where the file does not say it.
+	// Text is the exported campaign definition, if the file has one.
 	Text string
-	// Alike is a campaign made of what the codes have in common.
+	// Alike holds the terms that the codes share.
 	Alike wire.CampaignCreate
-	// Rules are the ids of the validation rules that all codes follow, and Conditions what all want of an order beside
-	// them; nil for nothing.
+	// Rules and Conditions are the rule IDs and order conditions shared by all codes, or nil.
 	Rules      []string
 	Conditions *wire.Conditions
-	// Silent is the first code that does not say what it gives; "" for none.
+	// Silent is the first code without a value, if any.
 	Silent string
-	// Wrong is why the codes cannot be in one campaign; "" if they can.
+	// Wrong explains why the codes cannot share a campaign. It is empty if they can.
 	Wrong string
 
-	worth []byte // of Alike.Voucher
+	worth []byte // encoded value of Alike.Voucher
 	votes int64
 }
 
-// CampaignsNamedMax bounds the campaigns that are remembered of a file. Most of them have to exist:
-// catalog.JobCampaignsMax are made at once.
+// CampaignsNamedMax limits the campaigns referenced by a file. At most catalog.JobCampaignsMax may
+// be new.
 const CampaignsNamedMax = 10_000
 
-// campaignsFound collects them, in the order of the file.
+// campaignsFound collects campaigns in file order.
 type campaignsFound struct {
 	all  []*CampaignFound
 	of   map[string]*CampaignFound
-	many bool // there are more than CampaignsNamedMax
+	many bool // CampaignsNamedMax was exceeded
 	buf  []byte
 }
 
@@ -95,7 +93,7 @@ func (f *campaignsFound) add(row *wire.VoucherImport) {
 	f.buf = c.add(row, f.buf)
 }
 
-// add compares a code with those before it. buf is memory to write into.
+// add merges a row into the shared terms. buf is scratch space.
 func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 	if row.CampaignText != "" && c.Text != "" && row.CampaignText != c.Text {
 		c.Wrong = "its terms are defined twice, and differ at the code " + row.Code
@@ -125,7 +123,7 @@ func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 		c.Conditions = nil
 	}
 
-	if c.Name == wire.ExclusiveCampaign { // the codes of later lists share nothing else with these
+	if c.Name == wire.ExclusiveCampaign { // later imports share only the exclusivity
 		all.StartDate, all.ExpirationDate, all.Category, all.CategoryID, all.Schedule = 0, 0, "", "", wire.Schedule{}
 		all.Exclusive, all.Voucher.HolderOnly, all.Voucher.Redemption, c.Rules, c.Conditions = wire.Some(true), wire.Opt[bool]{}, wire.RedemptionLimit{}, nil, nil
 	}
@@ -156,7 +154,7 @@ func keepAlike[T comparable](all *T, one T) {
 	}
 }
 
-// vote finds what most codes give, if more than half of them give the same (Boyer and Moore).
+// vote runs one step of a Boyer-Moore majority vote on the codes' value.
 func (c *CampaignFound) vote(one *wire.CampaignVoucher, buf []byte) []byte {
 	buf = buf[:0]
 	switch {
@@ -173,7 +171,7 @@ func (c *CampaignFound) vote(one *wire.CampaignVoucher, buf []byte) []byte {
 	case c.votes == 0:
 		c.votes, c.worth = 1, append(c.worth[:0], buf...)
 		if one.Discount != nil {
-			own := *one.Discount // the row is good until the next one
+			own := *one.Discount // the row's memory is reused
 			one.Discount = &own
 		}
 		c.Alike.Voucher.Discount, c.Alike.Voucher.Gift, c.Alike.Voucher.LoyaltyCard = one.Discount, one.Gift, one.LoyaltyCard

@@ -6,20 +6,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who cancels a job writes that into the catalog. The job looks there before each thing that it begins,
-// and goes on to its end without beginning another: what is on its way comes to an end, and what is not
-// done is listed as rows that failed are. So J1 holds, and nothing is half done.
+// Cancellation is recorded in the catalog and checked before each unit of work. In-flight work
+// completes and the remaining rows become rejects, preserving J1.
 
-// cancelled ends such a job as failed: who waits for one knows no other end.
+// cancelled is a failure because clients recognize only done and failed.
 func cancelled() error { return failf(wire.KeyJobCancelled, "completed work is kept") }
 
-// isCancelled reports that nothing more of the job may begin. It stays true.
+// isCancelled stays true once it is true.
 func (w *work) isCancelled() bool {
 	job := w.r.cfg.Host.Job(w.job.Ordinal)
 	return job != nil && job.Cancelled != 0
 }
 
-// leaveOut lists a row that was not begun.
 func (w *work) leaveOut(row int64, object string) error {
 	return w.fail(Reject{Row: row, Code: object, Reason: wire.KeyJobCancelled})
 }
@@ -36,8 +34,8 @@ func (w *work) leaveOutAll(rows []placed) error {
 	return nil
 }
 
-// rowError sorts what the host says of a row: its own failure, or nil when it
-// was temporary or no answer at all. What a cancelled job has not done it does not try again.
+// rowError returns a row's permanent error, or nil if err is temporary or its outcome unknown.
+// Canceled jobs do not retry rows that were not applied.
 func (w *work) rowError(err error) *wire.Error {
 	var e *wire.Error
 	if !errors.As(err, &e) {

@@ -8,74 +8,74 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// cut is all that the chunks of an import depend on besides the file and the slot
-// map (J4). It stands in the rejects' header: a job is finished as it was begun,
-// whatever a later version would do.
+// cut holds everything besides the file and slot map that determines chunk boundaries (J4). It is
+// stored in the reject list header, so a job resumes with its original settings.
 type cut struct {
-	// Version is of the code that decides which rows go into which chunk: the
-	// decoders of rows, the rules of codes, placedBytes and cutter.
+	// Version covers the row decoders, code rules, placedBytes and the chunker.
 	Version int `json:"cut"`
 	Codes   int `json:"codes"`
 	Bytes   int `json:"bytes"`
 	Shards  int `json:"shards"`
-	// Run is of the node that writes the list: see Standing.
+	// Run identifies the writer of the list; see Standing.
 	Run uint64 `json:"run,omitempty"`
 }
 
-// cutVersion is raised with every change that puts a row into another chunk. Since
-// 2, rows with discounts of single items have one; since 3, rows are refused that say more
-// than an import carries out, and columns are known by more names; since 4, codes that were used are taken;
-// since 5, an apostrophe is no part of text that a spreadsheet would change; since 6, loyalty cards with a tier are refused;
-// since 7, numbers are read that are written in other signs or with an exponent; since 8, discounts are refused beside
-// which stands who may use them, under a name that nobody knows; since 9, columns are known by more names, and with a unit.
+// cutVersion must increase with any change that moves a row to another chunk.
+//
+//   - 2: item discounts are accepted.
+//   - 3: unsupported terms are rejected; more column aliases.
+//   - 4: used codes are accepted.
+//   - 5: spreadsheet escape apostrophes are stripped.
+//   - 6: loyalty cards with a tier are rejected.
+//   - 7: other numerals and exponents are parsed.
+//   - 8: discounts with unknown eligibility columns are rejected.
+//   - 9: more column aliases, and units in headers.
 const cutVersion = 9
 
-// The versions of v1.0.0 and v1.1.0. Their jobs go on where every row of the file can be read, and no column has
-// another meaning now than in the first release: then the cut is the same.
+// Jobs of v1.0.0 and v1.1.0 can resume if every row parses and no column has changed meaning, since
+// their chunks are then identical.
 const cutVersionFirst, cutVersionSecond = 2, 8
 
 func (c *cut) isReleased() bool { return c.Version == cutVersionFirst || c.Version == cutVersionSecond }
 
-// placed is a row whose code could be read: it belongs to a chunk, whether it
-// turns out to be valid or not.
+// placed is a row with a parsable code. It belongs to a chunk even if it proves invalid.
 type placed struct {
-	row    int64               // from 1, in the file
-	line   int                 // of a table; 0 in a list in JSON
-	item   *wire.VoucherImport // nil for a code and nothing else
+	row    int64               // 1-based
+	line   int                 // 0 for JSON
+	item   *wire.VoucherImport // nil for a bare code
 	issued string
 	hash   coupon.Hash
-	// campaign is the one that the row names; "" for that of the job.
+	// campaign is empty for the job's campaign.
 	campaign string
 }
 
-// chunk is what one shard is asked for at once.
+// chunk is the batch of rows in one shard command.
 type chunk struct {
-	number   uint32 // from 1, in the shard
-	campaign string // of all its rows
+	number   uint32 // 1-based, per shard
+	campaign string
 	rows     []placed
 }
 
-// cutter cuts the rows of each shard into chunks, each for one campaign.
+// cutter groups rows into chunks by shard and campaign.
 type cutter struct {
 	cut    cut
 	shards []shardCut
 }
 
-// shardCut has the open chunks of a shard.
 type shardCut struct {
 	of    map[string]*openChunk // by campaign
-	open  []*openChunk          // as they were opened
-	rows  int                   // in all of them
-	taken uint32                // chunks that were closed
+	open  []*openChunk          // oldest first
+	rows  int                   // across open chunks
+	taken uint32                // closed chunks
 }
 
 type openChunk struct {
 	chunk
-	size int // bytes, at most
+	size int // upper bound in bytes
 }
 
-// openChunksMax is how many full chunks the open ones of a shard are together. With several hundred
-// campaigns in any order, each still has some dozen rows in a chunk.
+// openChunksMax bounds a shard's buffered rows, in full chunks. Hundreds of interleaved campaigns
+// still get dozens of rows per chunk.
 const openChunksMax = 16
 
 func newCutter(c cut) *cutter {
@@ -86,15 +86,15 @@ func newCutter(c cut) *cutter {
 	return k
 }
 
-// add puts a row into the open chunk of its shard and campaign. If that was full before, it is
-// returned, and the row opens the next. If too many rows wait in others, the fullest one is.
+// add buffers a row. It returns the row's previous chunk if that was full, or the fullest one if
+// too many rows are buffered.
 func (k *cutter) add(s int, p placed) (full chunk, ok bool) {
 	bytes, t := placedBytes(&p), &k.shards[s]
 	o, rows := t.of[p.campaign], 0
 	switch {
 	case o != nil && (len(o.rows) == k.cut.Codes || o.size+bytes > k.cut.Bytes):
 		full, ok, o = t.take(o), true, nil
-		rows = len(full.rows) // the next one will have as many
+		rows = len(full.rows) // capacity hint
 	case t.rows >= openChunksMax*k.cut.Codes:
 		fullest := slices.MaxFunc(t.open, func(a, b *openChunk) int { return len(a.rows) - len(b.rows) })
 		if full, ok = t.take(fullest), true; fullest == o {
@@ -111,7 +111,7 @@ func (k *cutter) add(s int, p placed) (full chunk, ok bool) {
 	return full, ok
 }
 
-// last closes the chunk of a shard that was opened first; false when there is none.
+// last closes the shard's oldest open chunk, if any.
 func (k *cutter) last(s int) (chunk, bool) {
 	t := &k.shards[s]
 	if len(t.open) == 0 {
@@ -120,7 +120,7 @@ func (k *cutter) last(s int) (chunk, bool) {
 	return t.take(t.open[0]), true
 }
 
-// take closes a chunk. Chunks have their numbers in the order in which they are sent.
+// take closes a chunk and numbers it in send order.
 func (t *shardCut) take(o *openChunk) chunk {
 	delete(t.of, o.campaign)
 	t.open = slices.DeleteFunc(t.open, func(other *openChunk) bool { return other == o })
@@ -130,11 +130,10 @@ func (t *shardCut) take(o *openChunk) chunk {
 	return o.chunk
 }
 
-// placedBytes bounds what a row takes in a command, from the row alone: what it
-// compiles to may differ from one attempt to the next, and must not move the cut.
-// The fixed part is hash, lengths, mask, limits, amount, currency, window and
-// holder at their longest. A row above a whole chunk's bytes has a chunk of its
-// own; the host refuses it, since its fields are beyond coupon's bounds.
+// placedBytes bounds a row's encoded size from the row alone, since compilation may vary between
+// attempts and must not move chunk boundaries. The fixed part covers hash, lengths, mask, limits,
+// amount, currency, window and holder. An oversized row gets its own chunk, and the host rejects
+// it.
 func placedBytes(p *placed) int {
 	const fixedBytes = 16 + 2 + 58 + 4*3
 	n, v := fixedBytes+len(p.issued), p.item
@@ -149,7 +148,7 @@ func placedBytes(p *placed) int {
 		n += discountBytes(v.Discount)
 	}
 	if v.Redemption.IsUsed() || v.Gift != nil || v.LoyaltyCard != nil {
-		n += 3 * binary.MaxVarintLen64 // what it brings along
+		n += 3 * binary.MaxVarintLen64 // opening state
 	}
 	if v.Redemption.RedeemedBy != nil {
 		n += len(*v.Redemption.RedeemedBy) * (binary.MaxVarintLen64 + binary.MaxVarintLen32)
@@ -158,7 +157,7 @@ func placedBytes(p *placed) int {
 }
 
 func discountBytes(d *wire.Discount) int {
-	const partBytes = 64 // the numbers of a part, and the lengths of its texts
+	const partBytes = 64 // numbers and string lengths
 	refBytes := func(product, sku *wire.ItemProduct) (n int) {
 		for _, ref := range [...]*wire.ItemProduct{product, sku} {
 			n += partBytes + len(ref.ID) + len(ref.SourceID) + len(ref.Name) + len(ref.SKU)

@@ -16,48 +16,45 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Of several nodes that share a catalog one at a time works, and any may have to go on with a job.
-// So an upload is on the disks of a majority before there is its job, and a list of failed rows
-// before a shard is asked for what rests on it (J9). Who begins with a job looks at a majority
-// first, and takes the newest file of each name.
+// Any node may have to resume a job. Uploads reach a majority before the job is created, and reject
+// lists before dependent chunks are proposed (J9). Each run starts from the newest files of a
+// majority.
 
-// Copies are the spools of the other nodes. Its errors are temporary.
+// Copies replicates spool files to other nodes. Its errors are temporary.
 type Copies interface {
-	// Keep returns when a majority of the nodes, this one included, has a file on disk as far as
-	// it has come here.
+	// Keep blocks until a majority, including this node, has durably stored the given version.
 	Keep(ctx context.Context, name string, to Standing) error
-	// Begin sees to it that a file is here as new as a majority has it, and returns a number for
-	// what is written to it from now on, above all earlier ones.
+	// Begin fetches the newest copy among a majority and returns a run number above all earlier
+	// ones.
 	Begin(ctx context.Context, name string) (run uint64, err error)
-	// Drop removes a file from the nodes that answer; others do it by themselves: see Sweep.
+	// Drop removes a file from reachable nodes. The others remove it in Sweep.
 	Drop(name string)
 }
 
-// Standing is how new a file of the spool is. A list of failed rows is written anew by each run of
-// its job; one run only adds to it. An upload is whole or not there.
+// Standing is the version of a spool file. Each run rewrites the reject list and then only appends.
+// Uploads are atomic.
 type Standing struct {
 	Run   uint64
 	Bytes int64 // 0 for none
 }
 
-// Less reports that other is newer.
+// Less reports whether other is newer.
 func (s Standing) Less(other Standing) bool {
 	return s.Run < other.Run || s.Run == other.Run && s.Bytes < other.Bytes
 }
 
-// errNewerRun: somebody else goes on with the job.
 var errNewerRun = errors.New("jobs: another node has taken over the job")
 
-// copied is what the spool knows of a file that it takes from another node.
+// copied is the replication state of one file.
 type copied struct {
-	holders int // who hold mu, or wait for it; guarded by Runner.copying
+	holders int // holders and waiters of mu; guarded by Runner.copying
 
-	mu       sync.Mutex // held while the file comes
-	Standing            // that was written since this process started
-	least    uint64     // earlier runs are over
+	mu       sync.Mutex // held during a transfer
+	Standing            // written by this process
+	least    uint64     // earlier runs are fenced
 }
 
-// lockCopy waits for who takes the same file. Other files come meanwhile: a large one takes minutes.
+// lockCopy locks a single file, because a large transfer takes minutes.
 func (r *Runner) lockCopy(name string) (c *copied, unlock func()) {
 	r.copying.Lock()
 	if c = r.copies[name]; c == nil {
@@ -71,14 +68,14 @@ func (r *Runner) lockCopy(name string) (c *copied, unlock func()) {
 		c.mu.Unlock()
 		r.copying.Lock()
 		defer r.copying.Unlock()
-		if c.holders--; c.holders == 0 && (spoolName(name) || c.least == 0 && c.Standing == Standing{}) { // of an upload the disk says all
+		// uploads need no in-memory state
+		if c.holders--; c.holders == 0 && (spoolName(name) || c.least == 0 && c.Standing == Standing{}) {
 			delete(r.copies, name)
 		}
 	}
 }
 
-// Standing looks at a file. run is of somebody who is about to begin with the job: nothing of an
-// earlier run is taken from then on. It may be 0.
+// Standing returns a file's version. A nonzero run fences writes from earlier runs.
 func (r *Runner) Standing(name string, run uint64) (s Standing, err error) {
 	c, unlock := r.lockCopy(name)
 	defer unlock()
@@ -105,13 +102,13 @@ func (r *Runner) standing(name string) (s Standing, err error) {
 		return errors.Join(json.Unmarshal(text, &head), errEnough)
 	})
 	if !errors.Is(err, errEnough) {
-		return s, err // without a whole line it has nothing
+		return s, err // no complete header counts as empty
 	}
 	return Standing{head.Run, info.Size()}, nil
 }
 
-// Send writes the bytes of a file from one place to another. It waits for no Take: two nodes that take from each other would
-// wait for ever.
+// Send writes bytes [from, to) of a file to w. It does not wait for Take, which could deadlock two
+// nodes.
 func (r *Runner) Send(w io.Writer, name string, from, to int64) (err error) {
 	if s, err := r.standing(name); err != nil || s.Bytes < to || from < 0 || from > to {
 		return errors.Join(err, fmt.Errorf("jobs: %s has %d bytes, not those from %d to %d", name, s.Bytes, from, to))
@@ -125,9 +122,8 @@ func (r *Runner) Send(w io.Writer, name string, from, to int64) (err error) {
 	return err
 }
 
-// Take brings a file to where it stands on another node, from which fetch gets its bytes behind a
-// place. It is on disk on return. begins is for who begins with the job, and takes what an
-// earlier run has left.
+// Take durably updates a file to a peer's version. fetch supplies the bytes from an offset. Set
+// begins when starting a run, to accept files from earlier runs.
 func (r *Runner) Take(name string, to Standing, begins bool, fetch func(w io.Writer, from int64) error) error {
 	c, unlock := r.lockCopy(name)
 	defer unlock()
@@ -146,7 +142,7 @@ func (r *Runner) Take(name string, to Standing, begins bool, fetch func(w io.Wri
 		return err
 	}
 	had := c.Standing
-	c.Standing = Standing{} // after an error the next one is whole
+	c.Standing = Standing{} // force a full copy after an error
 	if had.Run == to.Run && had.Bytes > 0 && !spoolName(name) {
 		err = r.addTo(name, had.Bytes, to.Bytes, fetch)
 	} else if err = r.takeWhole(use.FS(r.cfg.FS), name, to.Bytes, fetch); err != nil {
@@ -159,7 +155,7 @@ func (r *Runner) Take(name string, to Standing, begins bool, fetch func(w io.Wri
 	return nil
 }
 
-// copySuffix is that of a file that is not here as a whole yet.
+// copySuffix marks an incomplete copy.
 const copySuffix = ".copy"
 
 func (r *Runner) takeWhole(fs vfs.FS, name string, size int64, fetch func(w io.Writer, from int64) error) error {
@@ -181,7 +177,6 @@ func (r *Runner) takeWhole(fs vfs.FS, name string, size int64, fetch func(w io.W
 	return r.syncDir()
 }
 
-// addTo adds what a file has got since. It is little.
 func (r *Runner) addTo(name string, from, to int64, fetch func(w io.Writer, from int64) error) error {
 	f, err := r.cfg.FS.OpenReadWrite(r.path(name), vfs.WriteCategoryUnspecified)
 	if err != nil {
@@ -194,7 +189,7 @@ func (r *Runner) addTo(name string, from, to int64, fetch func(w io.Writer, from
 	return errors.Join(err, f.Close())
 }
 
-// counted counts what is written. The file gets bytes of its own: it may scribble on them.
+// counted clones each buffer, because vfs files may modify it.
 type counted struct {
 	w io.Writer
 	n int64
@@ -206,7 +201,6 @@ func (c *counted) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// ended syncs the file, if all has come.
 func (c *counted) ended(f vfs.File, want int64) error {
 	if c.n != want {
 		return fmt.Errorf("received %d bytes, expected %d", c.n, want)
@@ -214,7 +208,7 @@ func (c *counted) ended(f vfs.File, want int64) error {
 	return f.Sync()
 }
 
-// Forget removes an upload whose job is over on another node.
+// Forget removes an upload whose job finished on another node.
 func (r *Runner) Forget(name string) error {
 	if !spoolName(name) {
 		return fmt.Errorf("jobs: invalid upload name %q", name)
@@ -223,11 +217,10 @@ func (r *Runner) Forget(name string) error {
 	return nil
 }
 
-// orphanAge is how long a file may lie in the spool without a job: an upload is there before its
-// job is.
+// orphanAge is the grace period between an upload and the creation of its job.
 const orphanAge = time.Hour
 
-// Kept lists the files that somebody may still ask for: uploads of jobs that are not over, and lists of failed rows.
+// Kept lists the uploads and reject lists that are still needed.
 func (r *Runner) Kept() ([]string, error) {
 	names, err := r.cfg.FS.List(r.cfg.Dir)
 	if err != nil {
@@ -240,8 +233,8 @@ func (r *Runner) Kept() ([]string, error) {
 	}), nil
 }
 
-// Sweep removes what other nodes have left here: uploads whose jobs are over, and the lists of
-// old jobs. now is the time of the disk.
+// Sweep removes orphaned uploads and old reject lists. now is compared with file modification
+// times.
 func (r *Runner) Sweep(now time.Time) error {
 	names, err := r.cfg.FS.List(r.cfg.Dir)
 	if err != nil {
@@ -261,7 +254,6 @@ func (r *Runner) Sweep(now time.Time) error {
 	return nil
 }
 
-// newest gets the newest file of a name from the other nodes.
 func (w *work) newest(ctx context.Context, name string) (run uint64, err error) {
 	if w.r.cfg.Copies == nil {
 		return 0, nil
@@ -273,7 +265,6 @@ func (w *work) newest(ctx context.Context, name string) (run uint64, err error) 
 	return run, err
 }
 
-// keepList has the other nodes keep the list of failed rows as it is on disk here.
 func (w *work) keepList(ctx context.Context) error {
 	if w.r.cfg.Copies == nil {
 		return nil

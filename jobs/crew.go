@@ -6,26 +6,26 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// crew does several things at the same time, and those that share a name one after the other, in
-// the order in which they were added. One goroutine adds.
+// crew runs tasks concurrently, and tasks that share a key in submission order. Only one goroutine
+// may submit.
 type crew struct {
-	// tasks go to whoever is free. Each goroutine does many of them, since its stack has grown with the first.
+	// tasks feeds idle workers, which are reused to keep their grown stacks.
 	tasks  chan func()
 	atOnce int
-	places int // for further goroutines
+	places int // workers that may still be started
 	all    sync.WaitGroup
 
 	mu   sync.Mutex
-	last map[coupon.Hash]chan struct{} // guarded by mu: closed when the newest with this name is over
-	err  error                         // guarded by mu: the first one
+	last map[coupon.Hash]chan struct{} // guarded by mu; closed when the key's latest task finishes
+	err  error                         // guarded by mu; first error
 }
 
 func newCrew(atOnce int) *crew {
 	return &crew{tasks: make(chan func()), atOnce: atOnce, places: atOnce, last: make(map[coupon.Hash]chan struct{})}
 }
 
-// add begins do as soon as there is a place, and what it has to wait for is over: that was added
-// before, so it has a place already. After an error nothing more begins.
+// add schedules do. Its predecessors already have workers, so it cannot deadlock. No task starts
+// after an error.
 func (c *crew) add(names []coupon.Hash, do func() error) error {
 	over := make(chan struct{})
 	var before []chan struct{}
@@ -66,7 +66,7 @@ func (c *crew) add(names []coupon.Hash, do func() error) error {
 	return nil
 }
 
-// begin returns when somebody does the task.
+// begin blocks until a worker accepts task.
 func (c *crew) begin(task func()) {
 	select {
 	case c.tasks <- task:
@@ -91,7 +91,6 @@ func (c *crew) failed() error {
 	return c.err
 }
 
-// wait returns when nothing is on its way.
 func (c *crew) wait() error {
 	close(c.tasks)
 	c.all.Wait()

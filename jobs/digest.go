@@ -14,10 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ContentDigest is a digest of the items of a spooled JSON file. The order of fields, white
-// space and the spelling of numbers and texts do not change it. It is false for a file that
-// is no list of items: only the bytes of such a file can be compared. One file at a time is
-// in memory.
+// ContentDigest hashes a spooled JSON file's items, ignoring field order, whitespace and literal
+// formatting. ok is false if the file is not a list of items. Calls are serialized to bound memory.
 func (r *Runner) ContentDigest(name string) (digest catalog.Digest256, ok bool, err error) {
 	r.reading.Lock()
 	defer r.reading.Unlock()
@@ -39,7 +37,7 @@ func (r *Runner) ContentDigest(name string) (digest catalog.Digest256, ok bool, 
 	return digest, err == nil, err
 }
 
-// writeItems writes each item in one spelling, or why it is refused.
+// writeItems writes each item's canonical form or error.
 func writeItems(out io.Writer, body []byte) error {
 	var failed error
 	lines := json.NewEncoder(out)
@@ -47,7 +45,7 @@ func writeItems(out io.Writer, body []byte) error {
 		if bad != nil {
 			failed = lines.Encode([]string{item.Code, bad.Key, bad.Error()})
 		} else {
-			// A day is written as before it could be a whole one, so that the request is known again.
+			// Encode whole days as instants to match the fingerprints of earlier versions.
 			item.StartDate, item.ExpirationDate = item.StartDate.In(time.UTC, false), item.ExpirationDate.In(time.UTC, false)
 			failed = lines.Encode(item)
 		}

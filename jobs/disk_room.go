@@ -12,9 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A full disk ends no job. It stops where it is, and goes on as after a crash when there is space.
+// A full disk pauses a job, which then resumes as after a crash.
 
-// untilRoom works on a job until it ends with something else than a full disk.
 func (r *Runner) untilRoom(ctx context.Context, job *catalog.Job) (*work, error) {
 	defer r.waits.Delete(job.ID)
 	for wait := r.retryFirst; ; {
@@ -53,9 +52,9 @@ func (r *Runner) hasRoom() bool {
 	return err == nil
 }
 
-// listOn is where the list of a job's failed rows is written, and after how many bytes in brief. A job that was cancelled
-// on a full disk gets one piece of the reserve for a short list: when it is over, its upload gives more back. If another
-// program takes that piece, the job waits: the rest is for the log.
+// listOn returns the file system for a reject list and its byte budget for detailed entries. A
+// canceled job on a full disk gets one piece of the reserve, since finishing frees its upload. If
+// that piece is lost, the job waits: the rest is for the log.
 func (r *Runner) listOn(job uint32) (fs vfs.FS, detailed int64) {
 	if j := r.cfg.Host.Job(job); j == nil || j.Cancelled == 0 || r.hasRoom() {
 		return r.cfg.FS, r.rejectsDetailed

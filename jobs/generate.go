@@ -10,32 +10,29 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// generator draws codes of one job.
 type generator struct {
 	w          *work
 	pattern    *coupon.CodePattern
-	random     *bufio.Reader // a system call for each code would cost as much as the rest
-	spec       shard.Spec    // of every code
+	random     *bufio.Reader // avoids a system call per code
+	spec       shard.Spec
 	drawsPINs  bool
-	perCode    int // bytes of one in a chunk
+	perCode    int // encoded bytes
 	scratch    []byte
-	drawnCodes []drawnCodes    // by shard: drawn and not sent
-	spare      chan drawnCodes // room of what was issued
-	chunk      []uint32        // by shard: the newest number given to a chunk
+	drawnCodes []drawnCodes    // unsent codes, by shard
+	spare      chan drawnCodes // reusable buffers
+	chunk      []uint32        // last chunk number, by shard
 }
 
-// drawnCodes holds new codes and the memory of their texts.
 type drawnCodes struct {
 	codes []shard.NewCode
 	text  []byte
 }
 
-// randomBytes is read from the source of chance at once: about three hundred codes.
+// randomBytes covers about 300 codes.
 const randomBytes = 4 << 10
 
-// generate makes as many codes as are missing, in rounds: what is drawn and
-// turns out to be taken is drawn again in the next. A job that goes on after a
-// crash begins with what the shards say is there (J1).
+// generate creates the missing codes in rounds, redrawing collisions. It resumes from the shards'
+// counts (J1).
 func (w *work) generate(ctx context.Context) error {
 	var p GenerateParams
 	if err := decodeParams(w.job.Params, &p); err != nil {
@@ -95,7 +92,6 @@ func (w *work) newGenerator(ctx context.Context, p *GenerateParams) (*generator,
 	return g, nil
 }
 
-// nextSpec is what the next code says of itself.
 func (g *generator) nextSpec() shard.Spec {
 	spec := g.spec
 	if g.drawsPINs {
@@ -104,7 +100,6 @@ func (g *generator) nextSpec() shard.Spec {
 	return spec
 }
 
-// round draws count codes and has them issued.
 func (g *generator) round(ctx context.Context, count int64) error {
 	lanes := openLanes(ctx, g.w, func(s int, codes drawnCodes) (*preparedChunk, error) { return g.pack(ctx, s, codes) })
 	err := g.fill(ctx, lanes, count)
@@ -146,7 +141,7 @@ func (g *generator) fill(ctx context.Context, to *lanes[drawnCodes], count int64
 	return nil
 }
 
-// send gives the drawn codes of a shard away, texts and all.
+// send transfers ownership of a shard's buffered codes to its lane.
 func (g *generator) send(to *lanes[drawnCodes], s int) error {
 	full := g.drawnCodes[s]
 	select {
@@ -157,7 +152,6 @@ func (g *generator) send(to *lanes[drawnCodes], s int) error {
 	return to.send(s, full)
 }
 
-// pack makes codes the chunk after the one before.
 func (g *generator) pack(ctx context.Context, s int, full drawnCodes) (*preparedChunk, error) {
 	if _, err := g.w.campaign(); err != nil {
 		return nil, err
@@ -177,7 +171,6 @@ func (g *generator) pack(ctx context.Context, s int, full drawnCodes) (*prepared
 	}}, nil
 }
 
-// issued looks at what became of a chunk.
 func (g *generator) issued(ctx context.Context, reply *shard.Reply) error {
 	g.w.r.met.created(g.w.job.Kind, reply.Created)
 	g.w.report(ctx)
@@ -189,8 +182,8 @@ func (g *generator) issued(ctx context.Context, reply *shard.Reply) error {
 	return g.w.patternFull(g.w.applied())
 }
 
-// patternFull ends a job whose draws are mostly taken: the pattern's space is full, or
-// nearly. The shards count the draws too, so a restart does not begin anew.
+// patternFull fails a job whose draws mostly collide. Shards store the count, so it survives
+// restarts.
 func (w *work) patternFull(created, taken int64) error {
 	if taken <= w.total+drawsSpareMax {
 		return nil
@@ -199,7 +192,6 @@ func (w *work) patternFull(created, taken int64) error {
 		"the pattern is exhausted: %d codes were generated, and %d attempts produced duplicates", created, taken)
 }
 
-// draw returns one code of the pattern that may be issued.
 func (g *generator) draw() (coupon.Code, error) {
 	for range redrawsMax {
 		var err error
@@ -218,7 +210,6 @@ func (g *generator) draw() (coupon.Code, error) {
 	return coupon.Code{}, failf(wire.KeyInvalidCodeConfig, "the pattern produces only reserved words")
 }
 
-// outcomeKey is the error key of a code that a shard refused.
 func outcomeKey(o coupon.Outcome) string {
 	if key := o.Key(); key != "" {
 		return key

@@ -10,69 +10,61 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Host is what jobs need of the engine. Its methods are called from several
-// goroutines at once, and not before the first Wake. What they return is shared
-// and not written to; what they are given is the host's to read until it returns.
+// Host is the runner's interface to the engine. Methods are called concurrently, and only after the
+// first Wake. Results are shared and read-only; arguments are valid only during the call.
 type Host interface {
 	// ActiveJobs lists the jobs that are not finished, of all kinds and projects.
 	ActiveJobs() []*catalog.Job
 	// FinishedJobs lists the newest finished jobs of a kind, newest first.
 	FinishedJobs(kind string, most int) []*catalog.Job
-	// Job, Campaign and Project look up the catalog; nil for what is not there. A
-	// deleted campaign is there.
+	// Job, Campaign and Project return nil if not found. Campaign includes deleted campaigns.
 	Job(ordinal uint32) *catalog.Job
 	Campaign(ordinal uint32) *catalog.Campaign
 	Project(ordinal uint32) *catalog.Project
 
-	// CampaignOf finds a campaign by the name that a row of the job has; nil for one that was not there
-	// when the job began, or is not any more.
+	// CampaignOf finds a campaign by name. It returns nil if the campaign is deleted or newer than
+	// the job.
 	CampaignOf(job *catalog.Job, name string) *catalog.Campaign
 
-	// Zone is where the days of a campaign's dates begin, or with nil those of the project's.
+	// Zone returns the campaign's time zone, or the project's if campaign is nil.
 	Zone(project uint32, campaign *catalog.Campaign) *time.Location
 
-	// Shards is their number; it never changes.
+	// Shards returns the constant shard count.
 	Shards() int
-	// Place is the hash of a folded code and the shard that owns it.
+	// Place returns a folded code's hash and shard.
 	Place(project uint32, folded []byte) (coupon.Hash, int)
-	// IssueChunk has the shard apply a chunk. With a nil error the reply is
-	// final, durable, and visible to ChunkProgress. An error is temporary: the
-	// same chunk will be asked again, and is applied once. The campaign is
-	// introduced to the shard before; a fence that a chunk met is the host's to
-	// catch up with.
+	// IssueChunk applies a chunk idempotently. On success the reply is final, durable and visible
+	// to ChunkProgress. Errors are retried. The host must introduce the campaign to the shard and
+	// catch up with fences.
 	IssueChunk(ctx context.Context, shard int, q *shard.Import) (shard.Reply, error)
-	// SendChunk is IssueChunk for who prepares the next chunk meanwhile. It is tried once,
-	// behind what was sent to the shard before, and refused with coupon.Reevaluate where
-	// a row of the chunk before it failed. answer is called once, from any goroutine,
-	// and waits for nothing. The caller does not wait for the log.
+	// SendChunk is a single asynchronous attempt of IssueChunk, ordered after earlier sends. It
+	// yields coupon.Reevaluate if the previous chunk had failed rows. The callback runs once, on
+	// any goroutine, and must not block.
 	SendChunk(ctx context.Context, shard int, q *shard.Import, answer func(shard.Reply, error))
-	// ChunkProgress is how far a job came in a shard, as applied; false for a job
-	// that the shard has not seen.
+	// ChunkProgress returns a job's applied progress, or false if the shard has not seen it.
 	ChunkProgress(shard int, job uint64) (shard.JobInfo, bool)
 
-	// Written grows by one with each redemption or other change in a shard.
+	// Written returns a counter incremented by each change to the shard.
 	Written(shard int) uint64
 
-	// Progress and Finish change the job's record; after a nil error ActiveJobs and
-	// Job show it. An error is temporary.
+	// Progress and Finish update the job record. On success ActiveJobs and Job reflect the change.
+	// Errors are temporary.
 	Progress(ctx context.Context, p *catalog.JobProgress) error
 	Finish(ctx context.Context, f *catalog.JobFinish) error
 
-	// Row says what a row of a job by rows calls its object, and how it is carried out. Rows that
-	// share one of names are done in their order, others at the same time. do may be called again for
-	// a row that it has carried out. Its errors are as Holder's.
+	// Row returns a row's object name, ordering keys and action. Rows that share a key run in
+	// order, others concurrently. do must be idempotent; its errors are as for Holder.
 	Row(job *catalog.Job, row *Row) (object string, names []coupon.Hash, do func(context.Context) error)
 
-	// RowKey finds the column that names the objects of a job by rows; -1 for none.
+	// RowKey returns the index of the identifying column, or -1.
 	RowKey(kind string, header []string) int
 
-	// Holder resolves who is to hold the code of a row; it creates a
-	// customer whom nobody knows yet. A *wire.Error of a family that
-	// does not ask to retry is the row's failure, any other error is temporary.
+	// Holder resolves or creates the code's owner. A non-retryable *wire.Error rejects the row;
+	// other errors are temporary.
 	Holder(ctx context.Context, project uint32, row *wire.VoucherImport) (coupon.ID, error)
-	// Spec checks what a row says besides its code and its holder, and compiles
-	// it. What the shard does not keep of it is written then, before the code is there. campaign is nil for a standalone code. Errors are as Holder's.
+	// Spec validates and compiles a row's terms, and writes those stored outside the shard.
+	// campaign is nil for standalone codes. Errors are as for Holder.
 	Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (shard.Spec, error)
-	// DrawPIN draws the PIN of one code that a job generates.
+	// DrawPIN generates the PIN for one code.
 	DrawPIN(job *catalog.Job) coupon.PIN
 }

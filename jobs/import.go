@@ -13,8 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// importFile reads the job's file from its beginning, also when the job goes on
-// after a crash: the lanes pass over what was applied.
+// importFile always reads from the start. Lanes skip applied chunks.
 func (w *work) importFile(ctx context.Context) error {
 	var p ImportParams
 	if err := decodeParams(w.job.Params, &p); err != nil {
@@ -58,7 +57,7 @@ func (w *work) importFile(ctx context.Context) error {
 	for s := range began {
 		began[s] = w.appliedChunk(s)
 	}
-	spare := make([][]shard.NewCode, len(began)) // each is of its lane
+	spare := make([][]shard.NewCode, len(began)) // one per lane
 	to := openLanes(ctx, w, func(s int, c chunk) (*preparedChunk, error) {
 		switch {
 		case c.number < began[s]:
@@ -75,8 +74,7 @@ func (w *work) importFile(ctx context.Context) error {
 	return errors.Join(err, w.listed(ctx))
 }
 
-// openRejects begins the list of rows that failed, or goes on with it. Without the
-// list of a job that has begun nobody could say which rows its chunks had.
+// openRejects creates or reopens the reject list. A started job needs it to reconstruct its chunks.
 func (w *work) openRejects(ctx context.Context) error {
 	fresh := w.r.cut
 	fresh.Shards = len(w.r.turns)
@@ -105,7 +103,6 @@ func (w *work) begun() bool {
 	return false
 }
 
-// readRows cuts the file into chunks.
 func (w *work) readRows(src *source, to *lanes[chunk]) error {
 	k := newCutter(w.rejects.cut)
 	err := src.each(func(rec record) error {
@@ -135,8 +132,8 @@ func (w *work) readRows(src *source, to *lanes[chunk]) error {
 	return nil
 }
 
-// place finds the shard of a row, or lists it as failed and returns -1. Both follow from the row
-// and the project's rules alone (J4).
+// place returns a row's shard, or rejects it and returns -1, based only on the row and the
+// project's code rules (J4).
 func (w *work) place(rec record) (p placed, s int, err error) {
 	if rec.bad != nil {
 		return p, -1, w.fail(Reject{Row: rec.row, Code: rec.code, Reason: rec.bad.Key, Details: rec.bad.Error()})
@@ -153,7 +150,6 @@ func (w *work) place(rec record) (p placed, s int, err error) {
 	return p, s, nil
 }
 
-// inLine begins a reason with its line, as those of the reader do. People find a row by that, and not by its number among the codes.
 func inLine(line int, reason string) string {
 	if line == 0 {
 		return reason
@@ -161,7 +157,6 @@ func inLine(line int, reason string) string {
 	return wire.FixOfLine(line) + " " + reason
 }
 
-// lineBefore finds what inLine has written.
 var lineBefore = regexp.MustCompile(`^line \d+: `)
 
 func (w *work) fail(r Reject) error {
@@ -175,9 +170,8 @@ func (w *work) fail(r Reject) error {
 	return err
 }
 
-// askAgain asks for the newest chunk that was applied before this start: which of
-// its rows the shard refused may not be on disk. The codes need not be sent, as
-// the shard answers from what it remembers.
+// askAgain replays the last applied chunk to recover its rejects. The shard's stored reply needs no
+// codes.
 func (w *work) askAgain(ctx context.Context, s int, c chunk) error {
 	q, err := w.headOf(&c)
 	if err != nil {
@@ -199,7 +193,7 @@ func (w *work) askAgain(ctx context.Context, s int, c chunk) error {
 	return w.refused(sent, reply.FailedRows)
 }
 
-// packRows checks the rows of a chunk and packs the good ones. spare is room that an earlier chunk had.
+// packRows validates a chunk and packs its valid rows, reusing spare.
 func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*preparedChunk, error) {
 	if w.isCancelled() {
 		return nil, w.leaveOutAll(c.rows)
@@ -209,12 +203,12 @@ func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*
 		return nil, err
 	}
 	q.Codes, *spare = slices.Grow((*spare)[:0], len(c.rows)), nil
-	var bare compiled // what a row means that is a code and nothing else: in a campaign all of them mean the same
+	var bare compiled // shared by all bare codes
 	ahead := w.compileAhead(ctx, c.rows)
 	sent := c.rows[:0]
 	for i, p := range c.rows {
 		if w.rejects.unsent(p.row) {
-			continue // it was told as failed before a crash, and stays so
+			continue // rejected before a restart
 		}
 		is := bare
 		switch {
@@ -236,12 +230,12 @@ func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*
 			}
 			continue
 		}
-		p.item = nil // it need not stay in memory while the shard is asked
+		p.item = nil // release it while the chunk is in flight
 		sent = append(sent, p)
 		q.Codes = append(q.Codes, shard.NewCode{Hash: p.hash, Issued: []byte(p.issued), Spec: is.spec})
 	}
 	return &preparedChunk{q: q, settle: func(reply shard.Reply) error {
-		*spare = q.Codes // the shard has answered, and reads them no more
+		*spare = q.Codes // the shard is done with them
 		w.r.met.created(w.job.Kind, reply.Created)
 		if err := w.refused(sent, reply.FailedRows); err != nil {
 			return err
@@ -251,7 +245,7 @@ func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*
 	}}, nil
 }
 
-// Sentence is what an error says beside its key, which has a place of its own in the list.
+// Sentence returns an error's field and message without its key.
 func Sentence(e *wire.Error) string {
 	text := e.Details
 	if text == "" {
@@ -263,9 +257,7 @@ func Sentence(e *wire.Error) string {
 	return text
 }
 
-// listed returns when every row that failed so far is on disk: those left out of a
-// chunk that the shard has not heard of, and those refused in the ones before (J3). With other
-// nodes it is on the disks of a majority (J9).
+// listed makes all rejects so far durable (J3), on a majority in a cluster (J9).
 func (w *work) listed(ctx context.Context) error {
 	if w.rejects == nil {
 		return nil
@@ -276,7 +268,6 @@ func (w *work) listed(ctx context.Context) error {
 	return w.keepList(ctx)
 }
 
-// refused lists what a shard did not issue of the rows that it was sent.
 func (w *work) refused(sent []placed, rows []shard.FailedRow) error {
 	for _, f := range rows {
 		if int(f.Row) >= len(sent) {
@@ -291,8 +282,7 @@ func (w *work) refused(sent []placed, rows []shard.FailedRow) error {
 	return nil
 }
 
-// compile asks the host what a row means, in the campaign that it names or in that of the job. bad is
-// why the row fails; err ends the job or is ctx's.
+// compile compiles a row through the host. bad rejects the row; err stops the job.
 func (w *work) compile(ctx context.Context, named string, row *wire.VoucherImport) (spec shard.Spec, bad *wire.Error, err error) {
 	err = w.retry(ctx, "row", func() error {
 		if reason := w.haltReason(); reason != nil {

@@ -8,12 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// preparedChunk is a chunk that can be sent to a shard.
 type preparedChunk struct {
 	q *shard.Import
-	// settle is what follows from the shard's answer.
+	// settle handles the shard's reply.
 	settle func(shard.Reply) error
-	// answered gets the answer to what was sent; nil before.
+	// answered is nil until the chunk is sent.
 	answered chan answer
 }
 
@@ -22,26 +21,23 @@ type answer struct {
 	err   error
 }
 
-// lane takes the chunks of a job to one shard, in order.
+// lane sends a job's chunks to one shard in order, preparing each while the previous one is
+// applied.
 //
-// While a chunk is written to disk and applied, the next one is prepared. If nobody else
-// writes to the shard, the next one is sent at once, so that neither the disk nor the shard
-// waits for the other. Otherwise it waits for the answer to the first: a redemption has one
-// chunk of the job before it then (J5). And it rests for as long as what others wrote beside the
-// first may have taken, so that a sale does not feel the job.
+// On an otherwise idle shard it pipelines chunks. With other writers it keeps one in flight (J5)
+// and pauses in proportion to their writes.
 type lane struct {
 	w    *work
 	s    int
-	sent *preparedChunk // whose answer was not looked at
-	last uint64         // journal sequence of the newest chunk that was answered
-	// alone says that the newest two chunks have no record of somebody else between
-	// them.
+	sent *preparedChunk // awaiting its reply
+	last uint64         // journal sequence of the last completed chunk
+	// alone is set if the last two chunks were adjacent in the journal.
 	alone bool
-	// others is how many records of somebody else are between them.
+	// others counts the records between them.
 	others uint64
 }
 
-// next sends a chunk, and settles the one before it. The errors are the job's.
+// next sends p and settles its predecessor. Errors stop the job.
 func (l *lane) next(ctx context.Context, p *preparedChunk) error {
 	if l.alone && l.sent != nil {
 		if err := l.send(ctx, p); err != nil {
@@ -60,7 +56,6 @@ func (l *lane) next(ctx context.Context, p *preparedChunk) error {
 	return err
 }
 
-// send has a chunk on its way when it returns nil.
 func (l *lane) send(ctx context.Context, p *preparedChunk) error {
 	if err := l.w.listed(ctx); err != nil {
 		return err
@@ -81,8 +76,8 @@ func (l *lane) send(ctx context.Context, p *preparedChunk) error {
 	return nil
 }
 
-// settle waits for what was sent. A chunk that did not simply succeed is sent again, for as
-// long as it takes: the number of a chunk makes that harmless (J6).
+// settle awaits the in-flight chunk and retries it if needed. Chunk numbers make that idempotent
+// (J6).
 func (l *lane) settle(ctx context.Context) error {
 	p := l.sent
 	if l.sent = nil; p == nil {
@@ -91,7 +86,7 @@ func (l *lane) settle(ctx context.Context) error {
 	a := <-p.answered
 	refused := a.err == nil && a.reply.Outcome != coupon.OK
 	if refused && l.w.haltReason() != nil {
-		return nil // it did not happen, and nobody wants it any more
+		return nil // not applied, and the job is halted
 	}
 	if refused || a.err != nil || a.reply.Replayed {
 		var err error

@@ -10,18 +10,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// lanes carry a job's chunks to the shards: one goroutine for each shard, which
-// takes them in order.
+// lanes runs one sender goroutine per shard.
 type lanes[C any] struct {
 	w    *work
 	in   []chan C
 	over sync.WaitGroup
 }
 
-// openLanes starts a lane for each shard. prepare is called with one chunk after the
-// other, while the one before may be on its way, and returns nil for one that need not
-// be sent; its error ends the job. A chunk that comes after the job was halted is let
-// go.
+// openLanes starts the lanes. prepare runs sequentially per shard and returns nil to skip a chunk.
+// Its error halts the job, and later chunks are dropped.
 func openLanes[C any](ctx context.Context, w *work, prepare func(s int, c C) (*preparedChunk, error)) *lanes[C] {
 	l := &lanes[C]{w: w, in: make([]chan C, len(w.r.turns))}
 	for s := range l.in {
@@ -48,8 +45,7 @@ func openLanes[C any](ctx context.Context, w *work, prepare func(s int, c C) (*p
 	return l
 }
 
-// send gives a chunk to its lane, which may have one more waiting. The error is
-// why the job was halted.
+// send queues a chunk or returns the halt reason.
 func (l *lanes[C]) send(s int, c C) error {
 	select {
 	case <-l.w.halted:
@@ -59,8 +55,7 @@ func (l *lanes[C]) send(s int, c C) error {
 	}
 }
 
-// close waits until nothing of the job is on its way any more (J6). The error is
-// why the job was halted, if it was.
+// close drains in-flight chunks (J6) and returns the halt reason, if any.
 func (l *lanes[C]) close() error {
 	for _, in := range l.in {
 		close(in)
@@ -69,8 +64,7 @@ func (l *lanes[C]) close() error {
 	return l.w.haltReason()
 }
 
-// issue has a shard apply a chunk, in turn with other jobs (J5). An error that is
-// no failure is ctx's.
+// issue applies a chunk with retries, sharing the shard with other jobs (J5).
 func (w *work) issue(ctx context.Context, s int, q *shard.Import) (shard.Reply, error) {
 	if err := w.listed(ctx); err != nil {
 		return shard.Reply{}, err
@@ -101,8 +95,7 @@ func (w *work) ask(ctx context.Context, s int, q *shard.Import) (shard.Reply, er
 	return reply, err
 }
 
-// chunkRefused says what the refusal of a whole chunk means for the job. What the
-// engine acts on is asked again should it come through.
+// chunkRefused classifies a chunk's outcome as success, job failure or retryable.
 func chunkRefused(o coupon.Outcome) error {
 	switch o {
 	case coupon.OK:
@@ -119,12 +112,10 @@ func chunkRefused(o coupon.Outcome) error {
 	return failf(wire.KeyInternalError, "a shard rejected a chunk: %v", o)
 }
 
-// temporary is an outcome that another attempt can change.
 type temporary coupon.Outcome
 
 func (t temporary) Error() string { return "refused: " + coupon.Outcome(t).String() }
 
-// head is the part of a chunk that all chunks of the job share.
 func (w *work) head(chunk uint32) *shard.Import {
 	return &shard.Import{
 		Project: w.job.Project, Campaign: w.job.Campaign, Rules: w.rules,
@@ -132,7 +123,6 @@ func (w *work) head(chunk uint32) *shard.Import {
 	}
 }
 
-// appliedChunk is the highest chunk of the job that a shard applied.
 func (w *work) appliedChunk(s int) uint32 {
 	info, _ := w.r.cfg.Host.ChunkProgress(s, w.chunkJob())
 	return info.Chunk

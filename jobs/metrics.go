@@ -9,8 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// metrics are the collectors of a runner. Labels are the kind, generate or
-// import, and the status a job ended with.
 type metrics struct {
 	running      prometheus.Gauge
 	ended        *prometheus.CounterVec
@@ -28,8 +26,7 @@ const (
 	statusFailed = "failed"
 )
 
-// chunkBuckets begin at half a millisecond, a chunk on a fast disk, and end at
-// half a minute, a log that stands still.
+// chunkBuckets span 0.5 ms (fast disk) to 30 s (stalled log).
 var chunkBuckets = prometheus.ExponentialBuckets(0.0005, 2, 17)
 
 // newMetrics registers with reg, which may be nil.
@@ -47,7 +44,7 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 		chunkSeconds: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Namespace: "scrip", Subsystem: "jobs", Name: "chunk_seconds", Help: "Seconds taken to issue one chunk.", Buckets: chunkBuckets}),
 	}
-	// A series that begins with its first event has no rate before the second.
+	// Initialize the series so that rates include the first event.
 	for _, kind := range []string{kindGenerate, kindImport} {
 		m.codes.WithLabelValues(kind)
 		for _, status := range []string{statusDone, statusFailed} {

@@ -10,16 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// nobodys is ImportReading.From of a file that no other system wrote.
+// nobodys is ImportReading.From for a generic file.
 const nobodys = "none"
 
-// namesCodes reports the header of a table of codes.
 func namesCodes(cells []string) bool {
 	return wire.NamesCodes(cells) || dialect.Recognise(cells) != nil
 }
 
-// headersSeen remembers that of the first rows of one file, for all its readings: where no row names codes, looking for one takes
-// most of their time.
+// headersSeen memoizes header detection across passes, since it dominates for headerless files.
 type headersSeen map[string]bool
 
 func (h headersSeen) namesCodes(cells []string) bool {
@@ -33,16 +31,15 @@ func (h headersSeen) namesCodes(cells []string) bool {
 	return is
 }
 
-// translated are the rows of another shop system's file, under the columns that Scrip has.
+// translated adapts another system's rows to Scrip's columns.
 type translated struct {
 	rows   wire.Rows
 	from   *dialect.Origin
 	header []string
-	cells  []string // of the row that was read last, as the file has it
+	cells  []string // current row, untranslated
 }
 
-// translate finds out which system wrote a file, and reads its rows under the columns of ours. A
-// file of no system is read as it is.
+// translate detects the source system and returns its adapter, or nil for a generic file.
 func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*translated, error) {
 	if how.From == nobodys {
 		return nil, nil
@@ -113,7 +110,7 @@ func (t *translated) Line() int { return t.rows.Line() }
 // Key satisfies wire.Rows.
 func (t *translated) Key(int) { t.rows.Key(t.from.Key()) }
 
-// inTheirs says in the words of the file what begins with a column of ours.
+// inTheirs replaces a leading Scrip column name with the file's.
 func (t *translated) inTheirs(text string) string {
 	if t == nil {
 		return text
@@ -121,7 +118,7 @@ func (t *translated) inTheirs(text string) string {
 	return t.from.InTheirs(text)
 }
 
-// tell adds to a report what the translation did, after all rows were read.
+// tell must be called after all rows are read.
 func (t *translated) tell(r *wire.ImportReport) {
 	if t == nil {
 		return

@@ -18,20 +18,18 @@ const (
 	FormatJSON = "json"
 )
 
-// GenerateParams are the parameters of a job of kind wire.AsyncGenerate, as JSON
-// in catalog.NewJob.Params. The file format is for ever: fields are only added.
+// GenerateParams is the JSON in catalog.NewJob.Params for wire.AsyncGenerate. It is persisted, so
+// fields may only be added.
 type GenerateParams struct {
-	// Count is how many codes to make; NewJob.Total says the same.
+	// Count is the number of codes, equal to NewJob.Total.
 	Count int64 `json:"count"`
-	// CodeConfig is complete: what the request left open was taken from the
-	// campaign.
+	// CodeConfig already includes campaign defaults.
 	CodeConfig CodeConfig `json:"code_config"`
-	// Voucher is what the request says of the codes; its CodeConfig is not used.
+	// Voucher holds the codes' terms. Its CodeConfig is ignored.
 	Voucher wire.GenerateRequest `json:"voucher,omitzero"`
 }
 
-// CodeConfig is coupon.CodeConfig as the catalog keeps it. The two convert into
-// each other.
+// CodeConfig is the stored form of coupon.CodeConfig and is convertible to it.
 type CodeConfig struct {
 	Length  int    `json:"length,omitempty"`
 	Charset string `json:"charset,omitempty"`
@@ -42,57 +40,54 @@ type CodeConfig struct {
 	CheckCharacter bool `json:"check_character,omitempty"`
 }
 
-// ImportParams are the parameters of a job of kind wire.AsyncCampaignImport or
-// wire.AsyncVoucherImport.
+// ImportParams holds the parameters of a file-based job.
 type ImportParams struct {
 	Format string `json:"format"` // FormatCSV or FormatJSON
-	// Rows is how many the file has, and Reading how it is read, both found out before the job began.
-	// Jobs that an earlier version began have neither, and read each row as that one did.
+	// Rows and Reading come from analysis. Jobs of earlier versions lack both and use the legacy
+	// parser.
 	Rows    int64               `json:"rows,omitempty"`
 	Reading *wire.ImportReading `json:"reading,omitempty"`
-	// Named says that the codes go to the campaigns that their rows name. With Into all go to the one
-	// of that name.
+	// Named sends codes to their row's campaign. Into names one campaign for all codes.
 	Named bool   `json:"named,omitempty"`
 	Into  string `json:"into,omitempty"`
-	// Withdraws are the campaigns that an undone import had made, by ordinal. They go with its codes.
+	// Withdraws lists the ordinals of campaigns to delete when undoing an import.
 	Withdraws []uint32 `json:"withdraws,omitempty"`
-	// Undoes is what made the codes that this job deletes. It is there where they are out of use until then, which needs
-	// shard.KindWithdraw.
+	// Undoes is the job whose codes are withdrawn, then deleted. It requires shard.KindWithdraw.
 	Undoes *Maker `json:"undoes,omitempty"`
-	// Listed says that the codes of the rows are out of use until this job deletes them, also those that were used. It needs
-	// the same.
+	// Listed withdraws the file's codes, including used ones, before deletion. It also requires
+	// shard.KindWithdraw.
 	Listed bool `json:"listed,omitempty"`
-	// There are the rows that cannot become codes, and whose codes were there before: somebody has corrected them with an earlier list.
+	// There lists invalid rows whose codes already exist, such as from a corrected earlier import.
 	There []int64 `json:"there,omitempty"`
-	// Refused is why nothing of the file may be imported.
+	// Refused is the reason the whole file was rejected.
 	Refused string `json:"refused,omitempty"`
-	// Questions are those about the file that nobody had answered.
+	// Questions are the unanswered import questions.
 	Questions []wire.ImportQuestion `json:"questions,omitempty"`
-	// File is what people are told of it. Corrected are the digests of the rows that had corrections: in a later list such a row
-	// differs from its code on purpose. The job itself reads neither.
+	// File is a summary for display. Corrected holds digests of corrected rows, so later imports do
+	// not report them as differing. The job uses neither.
 	File      *wire.ImportedFile `json:"file,omitempty"`
 	Corrected []uint32           `json:"corrected,omitempty"`
 }
 
-// Maker is a job that made codes, and where to look for them.
+// Maker identifies a job that created codes and where to find them.
 type Maker struct {
 	Job      uint32 `json:"job"`
-	Campaign uint32 `json:"campaign,omitempty"` // of all codes; 0 for those of several, or of none
-	Named    bool   `json:"named,omitempty"`    // the codes are in campaigns that the file named
+	Campaign uint32 `json:"campaign,omitempty"` // 0 for several or none
+	Named    bool   `json:"named,omitempty"`    // the file named the campaigns
 	From     int64  `json:"from"`               // unix milliseconds, as Until
 	Until    int64  `json:"until"`
 }
 
-// Encode returns what NewJob.Params takes.
+// Encode returns the value for NewJob.Params.
 func (p *GenerateParams) Encode() (json.RawMessage, error) { return encodeParams(p) }
 
-// Encode returns what NewJob.Params takes.
+// Encode returns the value for NewJob.Params.
 func (p *ImportParams) Encode() (json.RawMessage, error) { return encodeParams(p) }
 
-// Refuse has the job fail for a reason, of which it keeps what a job's result tells.
+// Refuse marks the job to fail, truncating the reason to fit its result.
 func (p *ImportParams) Refuse(why string) { p.Refused = cutText(why, catalog.RefBytesMax) }
 
-// Ask has the job keep open questions, as many of the first ones as it has room for.
+// Ask stores as many leading questions as fit.
 func (p *ImportParams) Ask(open []wire.ImportQuestion) {
 	for p.Questions = open; len(p.Questions) > 0; p.Questions = p.Questions[:len(p.Questions)-1] {
 		if _, err := p.Encode(); err == nil {
@@ -101,7 +96,7 @@ func (p *ImportParams) Ask(open []wire.ImportQuestion) {
 	}
 }
 
-// Fit has the job keep as much for people as it has room for. Differences go first, from the last one, then the rows of losses.
+// Fit trims File to the size limit, dropping trailing differences first, then loss rows.
 func (p *ImportParams) Fit() {
 	if p.File != nil && p.File.Differing != nil {
 		kept := *p.File.Differing
@@ -116,28 +111,28 @@ func (p *ImportParams) Fit() {
 	}
 }
 
-// KeptOf returns ImportParams.File and Corrected of a job.
+// KeptOf returns a job's ImportParams.File and Corrected.
 func KeptOf(job *catalog.Job) (file *wire.ImportedFile, corrected []uint32) {
 	var p struct {
 		File      *wire.ImportedFile
 		Corrected []uint32
 	}
 	if !bytes.Contains(job.Params, []byte(`"file":{`)) || json.Unmarshal(job.Params, &p) != nil {
-		return nil, nil // the job itself says what is wrong with its parameters
+		return nil, nil // the job reports invalid parameters
 	}
 	return p.File, p.Corrected
 }
 
-// QuestionsOf returns what a job keeps of open questions.
+// QuestionsOf returns a job's open questions.
 func QuestionsOf(job *catalog.Job) []wire.ImportQuestion {
 	var p struct{ Questions []wire.ImportQuestion }
 	if !bytes.Contains(job.Params, []byte(`"questions":[`)) || json.Unmarshal(job.Params, &p) != nil {
-		return nil // the job itself says what is wrong with its parameters
+		return nil // the job reports invalid parameters
 	}
 	return p.Questions
 }
 
-// Meant is the header of a job by rows, with the names of Scrip where somebody has said what a column is.
+// Meant returns header with mapped columns renamed to Scrip's fields.
 func (p *ImportParams) Meant(header []string) []string {
 	if p.Reading == nil {
 		return header
@@ -159,8 +154,8 @@ func encodeParams(p any) (json.RawMessage, error) {
 	return b, err
 }
 
-// decodeParams refuses fields that it does not know: a later version put them
-// there, and to leave them out would make other codes than were asked for.
+// decodeParams rejects unknown fields, since ignoring a newer version's parameters would create the
+// wrong codes.
 func decodeParams(raw json.RawMessage, into any) error {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.DisallowUnknownFields()
@@ -170,7 +165,7 @@ func decodeParams(raw json.RawMessage, into any) error {
 	return nil
 }
 
-// Row is what all codes of the job say of themselves.
+// Row returns the terms shared by all generated codes.
 func (p *GenerateParams) Row() *wire.VoucherImport {
 	v := &p.Voucher
 	return &wire.VoucherImport{

@@ -17,9 +17,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// Rejects hands out the rows of a job that failed, in the order in which that was
-// found out, until each returns false. For a job that runs these are some of
-// them. A job without such rows, or so old that its list was given up, has none.
+// Rejects visits a job's failed rows in discovery order until each returns false. The list is
+// partial while the job runs, and empty once pruned.
 func (r *Runner) Rejects(job uint32, each func(Reject) bool) error {
 	headed := false
 	err := r.readRejects(RejectsName(job), func(text []byte) error {
@@ -35,8 +34,8 @@ func (r *Runner) Rejects(job uint32, each func(Reject) bool) error {
 	return fmt.Errorf("jobs: read the list of failed rows: %w", err)
 }
 
-// readRejects hands out the JSON of the lines, up to the first that is not whole.
-// text is valid until each returns.
+// readRejects visits each line's JSON up to the first damaged line. text is valid only during the
+// call.
 func (r *Runner) readRejects(name string, each func(text []byte) error) (err error) {
 	f, err := r.cfg.FS.Open(r.path(name), vfs.SequentialReadsOption)
 	if err != nil {
@@ -48,7 +47,7 @@ func (r *Runner) readRejects(name string, each func(text []byte) error) (err err
 		whole, err := lines.ReadSlice('\n')
 		switch {
 		case errors.Is(err, io.EOF), errors.Is(err, bufio.ErrBufferFull):
-			return nil // half a line: a crash left it
+			return nil // torn write
 		case err != nil:
 			return err
 		}
@@ -62,8 +61,8 @@ func (r *Runner) readRejects(name string, each func(text []byte) error) (err err
 	}
 }
 
-// PruneRejects gives up the lists of jobs that ended long ago, and those of the oldest, where there are too many or they take
-// too much. Those of jobs that are not over stay, whatever their age.
+// PruneRejects removes finished jobs' reject lists, oldest first, to enforce the age, count and
+// size limits.
 func (r *Runner) PruneRejects() {
 	names, err := r.cfg.FS.List(r.cfg.Dir)
 	if err != nil {
@@ -90,7 +89,7 @@ func (r *Runner) PruneRejects() {
 	for i, ordinal := range over {
 		info, err := r.cfg.FS.Stat(r.path(RejectsName(ordinal)))
 		if err != nil {
-			continue // another job has given it up
+			continue // pruned concurrently
 		}
 		if total += info.Size(); i > 0 && (i >= rejectFilesMax || total > r.rejectsKept) {
 			r.remove(RejectsName(ordinal))
@@ -98,7 +97,7 @@ func (r *Runner) PruneRejects() {
 	}
 }
 
-// checksumBytes is the checksum and the space in front of a line's JSON.
+// checksumBytes includes the trailing space.
 const checksumBytes = 9
 
 func appendLine(dst, text []byte) []byte {
@@ -106,7 +105,7 @@ func appendLine(dst, text []byte) []byte {
 	return append(append(dst, text...), '\n')
 }
 
-// checkLine returns the JSON of a line, without its end.
+// checkLine verifies a line's checksum and returns its JSON.
 func checkLine(whole []byte) ([]byte, bool) {
 	if len(whole) <= checksumBytes {
 		return nil, false
@@ -116,7 +115,7 @@ func checkLine(whole []byte) ([]byte, bool) {
 	return text, err == nil && uint32(sum) == crc32c.Sum(text)
 }
 
-// encodeLine cannot fail: it is for structs of numbers and strings.
+// encodeLine requires a struct of numbers and strings.
 func encodeLine(v any) []byte {
 	text, err := json.Marshal(v)
 	if err != nil {
@@ -125,7 +124,7 @@ func encodeLine(v any) []byte {
 	return text
 }
 
-// cutText makes s valid UTF-8 of at most so many bytes.
+// cutText truncates s to a byte limit as valid UTF-8.
 func cutText(s string, most int) string {
 	s = strings.ToValidUTF8(s, "\uFFFD")
 	if len(s) <= most {

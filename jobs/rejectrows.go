@@ -9,21 +9,19 @@ import (
 	"slices"
 )
 
-// briefReject is a row of which the list says only that it failed, and for which reason.
 type briefReject struct {
 	reason string
 	sent   bool
 	row    int64
 }
 
-// rejectRows is a line with many rows that failed for one reason. Rows are varints, each of
-// how much it is above the one before.
+// rejectRows is a line of rows with one reason. Rows holds delta-encoded varints.
 type rejectRows struct {
 	Reject
 	Rows []byte `json:"rows,omitempty"`
 }
 
-// briefLines puts rows into as few lines as there are reasons. It sorts them.
+// briefLines sorts rows in place and groups them by reason.
 func briefLines(rows []briefReject) (lines []rejectRows) {
 	slices.SortFunc(rows, func(a, b briefReject) int {
 		return cmp.Or(cmp.Compare(a.reason, b.reason), cmp.Compare(sentFirst(a.sent), sentFirst(b.sent)), cmp.Compare(a.row, b.row))
@@ -48,7 +46,6 @@ func sentFirst(sent bool) int {
 	return 1
 }
 
-// eachReject hands out the rows of a line, until each returns false.
 func eachReject(text []byte, each func(*Reject) bool) error {
 	var line rejectRows
 	if err := json.Unmarshal(text, &line); err != nil {
@@ -72,7 +69,6 @@ func eachReject(text []byte, each func(*Reject) bool) error {
 	return nil
 }
 
-// errEnough ends a walk whose caller has seen enough.
 var errEnough = errors.New("enough")
 
 func handOut(r *Reject, each func(*Reject) bool) error {

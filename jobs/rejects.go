@@ -20,48 +20,42 @@ type Reject struct {
 	Row    int64  `json:"row"`
 	Code   string `json:"code,omitempty"` // empty when the row could not be read
 	Reason string `json:"reason"`         // an error key
-	// Details is a sentence for people.
+	// Details is a human-readable message.
 	Details string `json:"details,omitempty"`
-	// Sent says that the row was part of a chunk and the shard refused it; the
-	// others were refused before, and are in no chunk.
+	// Sent is set if the shard rejected the row. Other rejects were never sent.
 	Sent bool `json:"sent,omitempty"`
 }
 
-// rejects is the list of a job's rows that failed, one file in the spool. Each
-// line is the CRC-32C of its JSON in eight hex digits, a space and the JSON; the
-// first has the cut, each other one a Reject. A row stands in it once: what is
-// found out again after a crash is known already.
+// rejects is a job's deduplicated log of failed rows. Each line is the JSON's CRC-32C in eight hex
+// digits, a space and the JSON. The first line holds the chunking settings, the others a Reject.
 //
-// Once the lines take rejectDetailedBytesMax, the rows after them are written many to
-// a line, by their numbers and the reason alone (rejectRows), so that a nightly file
-// whose codes all exist cannot fill a disk.
+// Past rejectsDetailedBytesMax, rows use the compact rejectRows form, so a file of duplicates
+// cannot fill the disk.
 //
-// A crash leaves a prefix of whole lines that holds everything up to the last
-// sync. The rest is cut off when the file is opened, into a new file under
-// the same name, since a half line in the middle would hide what comes after it.
+// A crash preserves all synced lines. Opening rewrites the file without its torn tail, which would
+// hide later lines.
 type rejects struct {
 	cut      cut
-	detailed int64 // bytes of lines after which rows are told in brief
+	detailed int64 // size at which compact lines begin
 
 	mu     sync.Mutex
 	file   vfs.File
-	buf    []byte            // guarded by mu: lines that are not written
-	dirty  bool              // guarded by mu: something is not synced
-	broken error             // guarded by mu: the first error of the file; it stays
+	buf    []byte            // guarded by mu; unwritten lines
+	dirty  bool              // guarded by mu; needs a sync
+	broken error             // guarded by mu; sticky I/O error
 	seen   rowSet            // guarded by mu
-	before rowSet            // guarded by mu: rows that were not sent
+	before rowSet            // guarded by mu; rows never sent
 	count  int64             // guarded by mu
-	left   bool              // guarded by mu: some are there because the job was cancelled
-	size   int64             // guarded by mu: bytes of the lines, in the file and in buf
-	synced int64             // guarded by mu: bytes that are on disk
-	brief  []briefReject     // guarded by mu: rows that stand in no line yet
-	first  []catalog.Failure // guarded by mu: those with the lowest rows, ascending
+	left   bool              // guarded by mu; has canceled rows
+	size   int64             // guarded by mu; bytes, including buf
+	synced int64             // guarded by mu; durable bytes
+	brief  []briefReject     // guarded by mu; pending compact rows
+	first  []catalog.Failure // guarded by mu; lowest rows, ascending
 }
 
-// bufferBytes is how much is gathered for one write.
 const bufferBytes = 32 << 10
 
-// openRejects opens the list of a job. fresh allows it to be missing.
+// openRejects opens a job's list, which may be missing only if fresh is set.
 func (r *Runner) openRejects(job uint32, c cut, fresh bool) (*rejects, error) {
 	name := RejectsName(job)
 	part := r.path(name + partSuffix)
@@ -82,13 +76,13 @@ func (r *Runner) openRejects(job uint32, c cut, fresh bool) (*rejects, error) {
 	}
 	if err != nil {
 		err = errors.Join(err, f.Close())
-		r.remove(name + partSuffix) // what there is of it would be in the way of others
+		r.remove(name + partSuffix) // free the space
 		return nil, err
 	}
 	return x, nil
 }
 
-// recall copies what is whole of an earlier start's list, and takes it in.
+// recall loads and copies the intact prefix of an earlier run's list.
 func (x *rejects) recall(r *Runner, name string, fresh bool) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -123,7 +117,7 @@ func (x *rejects) recall(r *Runner, name string, fresh bool) error {
 	return nil
 }
 
-// note remembers a row; false when it was there.
+// note indexes a row and reports whether it is new.
 func (x *rejects) note(r *Reject) bool {
 	if !x.seen.add(r.Row) {
 		return false
@@ -141,8 +135,7 @@ func (x *rejects) note(r *Reject) bool {
 	return true
 }
 
-// add lists a row; it is on disk after the next sync. fresh is false for a row
-// that is listed already.
+// add records a row, durably after the next sync, and reports whether it is new.
 func (x *rejects) add(r Reject) (fresh bool, err error) {
 	r.Details = cutText(r.Details, detailsBytesMax)
 	r.Code = cutText(r.Code, catalog.FailureCodeBytesMax)
@@ -160,7 +153,6 @@ func (x *rejects) add(r Reject) (fresh bool, err error) {
 	return true, x.broken
 }
 
-// lineLocked adds a line.
 func (x *rejects) lineLocked(text []byte) {
 	before := len(x.buf)
 	x.buf = appendLine(x.buf, text)
@@ -168,7 +160,6 @@ func (x *rejects) lineLocked(text []byte) {
 	x.writeLocked(bufferBytes)
 }
 
-// briefLocked writes the rows that stand in no line yet.
 func (x *rejects) briefLocked() {
 	for _, line := range briefLines(x.brief) {
 		x.lineLocked(encodeLine(&line))
@@ -176,7 +167,7 @@ func (x *rejects) briefLocked() {
 	x.brief = x.brief[:0]
 }
 
-// writeLocked writes the buffer out once it holds that many bytes.
+// writeLocked flushes the buffer if it has reached the given size.
 func (x *rejects) writeLocked(from int) {
 	if len(x.buf) < from || x.broken != nil {
 		return
@@ -185,8 +176,7 @@ func (x *rejects) writeLocked(from int) {
 	x.buf = x.buf[:0]
 }
 
-// sync returns when everything listed is on disk. After an error nothing more is
-// promised of the file, so the error stays.
+// sync makes all entries durable. Errors are sticky, because the file's state is then unknown.
 func (x *rejects) sync() error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -207,7 +197,7 @@ func (x *rejects) sync() error {
 	return nil
 }
 
-// standing is how far the list is on disk.
+// standing returns the durable version.
 func (x *rejects) standing() Standing {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -216,14 +206,13 @@ func (x *rejects) standing() Standing {
 
 func (x *rejects) close() error { return errors.Join(x.sync(), x.file.Close()) }
 
-// unsent reports a row that failed before it was part of a chunk.
+// unsent reports whether the row failed before being sent.
 func (x *rejects) unsent(row int64) bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return x.before.has(row)
 }
 
-// leftOut reports that the job was cancelled before it had done all.
 func (x *rejects) leftOut() bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()

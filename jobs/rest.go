@@ -5,11 +5,10 @@ import (
 	"time"
 )
 
-// A job has more to do than the processors can, for as long as it lasts, and redemptions that come
-// meanwhile would wait for their turn behind it. So it rests again and again, for as long as those
-// may take who wrote something since the last time. Where nobody does, it does not rest.
+// Jobs can saturate the CPUs, so they pause in proportion to other writers' activity to keep
+// redemptions fast. They do not pause on an idle server.
 
-// rest lets others go first who have written so many records. The error is that of ctx.
+// rest pauses in proportion to others, the number of concurrent writes.
 func rest(ctx context.Context, others uint64, most time.Duration) error {
 	if others == 0 {
 		return nil
@@ -21,7 +20,7 @@ func restFor(others uint64, most time.Duration) time.Duration {
 	return time.Duration(min(others, uint64(most/restForOther))) * restForOther
 }
 
-// paced is each, with rests between its rows.
+// paced wraps each with throttling.
 func (r *Runner) paced(ctx context.Context, each func(record) error) func(record) error {
 	rows, before := 0, r.written()
 	return func(row record) error {

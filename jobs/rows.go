@@ -18,21 +18,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A job by rows does for each row of its file what a request for one object does: it changes a
-// customer, a product or a code, or creates it. Many rows are on their way at once, so that they
-// come to the disk together; those that name the same object are done in their order. After a crash
-// the job goes on behind the last report; what it did since then it does again, which changes nothing.
+// A row job executes one request per row. Rows run concurrently to batch disk writes, but in order
+// per object. After a crash the job resumes from its last checkpoint; repeated rows are idempotent.
 
-// Row is one row of such a file.
+// Row is one input row of a row job.
 type Row struct {
-	Number int64  // from 1; the header of a CSV file does not count
-	Object []byte // of a JSON file
-	// Header and Cells are those of a CSV file. The header is as it was written, but for what was answered.
+	Number int64  // 1-based, excluding the header
+	Object []byte // JSON only
+	// Header and Cells are set for CSV. Header has the column mapping applied.
 	Header, Cells []string
-	Dates         string // the order of the numbers in its days, where that is known
+	Dates         string // date field order, if known
 }
 
-// byRows reports the kinds of jobs that go by rows.
 func byRows(kind string) bool {
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata,
@@ -44,7 +41,7 @@ func byRows(kind string) bool {
 	return false
 }
 
-// openRows counts the rows of the file, and begins the list of those that fail or goes on with it.
+// openRows counts the rows and opens the reject list.
 func (w *work) openRows(ctx context.Context) (src *source, rows int64, err error) {
 	var p ImportParams
 	if err := decodeParams(w.job.Params, &p); err != nil {
@@ -57,7 +54,7 @@ func (w *work) openRows(ctx context.Context) (src *source, rows int64, err error
 	if err := src.checkDigest(w.job.Digest); err != nil {
 		return nil, 0, err
 	}
-	if p.Rows > 0 { // else an earlier version began the job, and read its file in a plainer way
+	if p.Rows > 0 { // otherwise a legacy job, which uses the plain parser
 		src.key = func(header []string) int { return w.r.cfg.Host.RowKey(w.job.Kind, header) }
 	}
 	if _, err := src.rows(func(*Row, *csvrows.Error) error { rows++; return nil }); err != nil {
@@ -74,17 +71,16 @@ func (w *work) openRows(ctx context.Context) (src *source, rows int64, err error
 	return src, rows, err
 }
 
-// doRows goes through the file.
 func (w *work) doRows(ctx context.Context) error {
 	src, known, err := w.openRows(ctx)
 	if err != nil {
 		return err
 	}
-	for known > 0 && !w.rejects.unsent(known) { // known is the last row that an earlier start listed as failed
+	for known > 0 && !w.rejects.unsent(known) { // find the last row rejected by an earlier run
 		known--
 	}
 	reported, row := w.job.Created+w.job.Failed, int64(0)
-	told, unclear := reported, reported+rowsUntoldMax // up to here an earlier start may have done rows
+	told, unclear := reported, reported+rowsUntoldMax // an earlier run may have got this far
 	if w.job.Status == catalog.JobEnqueued {
 		unclear = 0
 		if err := w.tell(ctx); err != nil {
@@ -103,7 +99,7 @@ func (w *work) doRows(ctx context.Context) error {
 		case bad != nil:
 			err = w.fail(Reject{Row: row, Code: bad.Code, Reason: wire.KeyInvalidPayload, Details: bad.Error()})
 		default:
-			r.Cells = slices.Clone(r.Cells) // they are lent until the next row
+			r.Cells = slices.Clone(r.Cells) // the reader reuses them
 			object, names, do := w.r.cfg.Host.Row(w.job, r)
 			if row > unclear && w.isCancelled() {
 				err = w.leaveOut(row, object)
@@ -114,7 +110,7 @@ func (w *work) doRows(ctx context.Context) error {
 		if err != nil || row < known || row%reportRows != 0 || !w.due() && row < told+rowsUntoldMax {
 			return err
 		}
-		// A report says that so many rows from the first are done.
+		// A checkpoint asserts that all earlier rows are done.
 		if err := errors.Join(crew.wait(), w.listed(ctx)); err != nil {
 			return err
 		}
@@ -130,11 +126,11 @@ func (w *work) doRows(ctx context.Context) error {
 	return errors.Join(err, w.listed(ctx))
 }
 
-// rowsUntoldMax bounds the rows after the last report. What a cancelled job has done of them before a crash
-// nobody knows, so the next start does them all: doing a row again changes nothing, leaving one out may lie.
+// rowsUntoldMax bounds the rows between checkpoints. After a crash their outcome is unknown, so
+// even a canceled job repeats them rather than misreport them as skipped.
 const rowsUntoldMax = 10_000
 
-// reportRows is after how many rows a job by rows looks whether it is time to tell how far it is.
+// reportRows is the number of rows between checks for a due checkpoint.
 const reportRows = 100
 
 func (w *work) doRow(ctx context.Context, row int64, object string, do func(context.Context) error) error {
@@ -156,15 +152,15 @@ func (w *work) doRow(ctx context.Context, row int64, object string, do func(cont
 	return nil
 }
 
-// RowsFile is what a file of a job by rows has.
+// RowsFile summarizes a row job's file.
 type RowsFile struct {
 	Rows   int64
 	Header []string // nil for JSON
-	Notes  []string // how it was read, where that is not plain
+	Notes  []string // parser notes
 }
 
-// Rows reads a file of a job by rows that was spooled, and lends see each row that can be read. A file that cannot is a
-// *spreadsheet.FileError.
+// Rows visits each valid row of a spooled file. Rows must not be retained. An unreadable file
+// yields a *spreadsheet.FileError.
 func (r *Runner) Rows(ctx context.Context, name, kind, format string, see func(*Row)) (f RowsFile, err error) {
 	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: format}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
@@ -182,8 +178,8 @@ func (r *Runner) Rows(ctx context.Context, name, kind, format string, see func(*
 	return f, err
 }
 
-// TryRows reads such a file as its job will, and adds to the report what would come of its rows. try says why one would
-// fail, and what its object is called.
+// TryRows dry-runs a spooled file and adds the results to report. try returns each row's object
+// name and error.
 func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams, report *wire.ImportReport, try func(*Row) (object string, bad *wire.Error)) error {
 	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, how: p.Reading}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
@@ -213,7 +209,7 @@ func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams
 	return err
 }
 
-// EachRow reads the file of a job that can be undone.
+// EachRow verifies a job's file and visits its rows.
 func (r *Runner) EachRow(ctx context.Context, job *catalog.Job, see func(*Row) error) error {
 	var p ImportParams
 	if err := decodeParams(job.Params, &p); err != nil {
@@ -233,7 +229,6 @@ func (r *Runner) EachRow(ctx context.Context, job *catalog.Job, see func(*Row) e
 	return err
 }
 
-// rows hands out the rows of a file, or what is wrong with one.
 func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, err error) {
 	if s.format == FormatLines {
 		return nil, s.open(func(f io.Reader) error { return eachLine(f, yield) })

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 )
 
-// FormatLines is a file with one JSON object a line. The engine writes it of an upload whose rows are not one object each,
-// so a job goes on as it began, however a later version would read the upload.
+// FormatLines is JSON Lines. The engine converts uploads with multi-row objects to it, so parser
+// changes cannot affect a resumed job.
 const FormatLines = "lines"
 
 func eachLine(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
@@ -31,7 +31,8 @@ func eachLine(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
 	}
 }
 
-// ReadTable lends a spooled file to read. Each call of open begins it anew.
+// ReadTable opens a spooled file for the duration of read. Each call to open starts from the
+// beginning.
 func (r *Runner) ReadTable(ctx context.Context, name string, o spreadsheet.Options, read func(open func() (*spreadsheet.Table, error)) error) error {
 	return (&source{ctx: ctx, fs: r.cfg.FS, path: r.path(name)}).lendTable(o, read)
 }

@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// wholeVariants reads Shopify's list of products as one whole row for each variant. That list has the title in the first row of a product
-// only, and rows that only add a picture. A product that has neither variants nor a SKU is known by its handle. Other lists stay as they are.
+// wholeVariants normalizes a Shopify product export to one complete row per variant. It fills in
+// titles, skips image-only rows, and uses the handle for products without variants or SKU. Other
+// files pass through.
 func wholeVariants(header []string, read func() ([]string, error)) func() ([]string, error) {
 	at := func(name string) int {
 		return slices.IndexFunc(header, func(cell string) bool { return strings.EqualFold(strings.TrimSpace(cell), name) })

@@ -19,71 +19,66 @@ import (
 	"github.com/scrip-engine/scrip/internal/loglimit"
 )
 
-// Config is what a Runner is made of.
+// Config configures a Runner.
 type Config struct {
 	Host Host
 	FS   vfs.FS
-	// Dir is the spool's folder. It is made if need be and belongs to the runner.
+	// Dir is the spool directory, which the runner creates and owns.
 	Dir string
-	// Rand is where codes come from; nil for crypto/rand, which it must be
-	// wherever codes are worth money.
+	// Rand defaults to crypto/rand, which is required for codes of real value.
 	Rand       io.Reader
-	Clock      clock.Clock           // nil for the system's
+	Clock      clock.Clock           // defaults to the system clock
 	Logger     *slog.Logger          // nil for none
 	Registerer prometheus.Registerer // nil for none
-	// Copies are the spools of other nodes; nil for a node that is alone.
+	// Copies replicates the spool. It is nil on a single node.
 	Copies Copies
-	// Disk is asked before an upload is written; nil for a disk without end.
+	// Disk admits uploads by free space. Nil means unlimited.
 	Disk *diskspace.Disk
-	// AtOnce is how many jobs run at a time, from 2 to 32; 0 for AtOnceDefault.
+	// AtOnce is the job concurrency, from 2 to 32, or 0 for AtOnceDefault.
 	AtOnce int
 }
 
-// Runner runs jobs. Its methods may be called from any number of goroutines.
+// Runner runs jobs. It is safe for concurrent use.
 type Runner struct {
 	cfg      Config
 	repeated loglimit.Lines
-	lent     sync.Map // ordinals of cancelled jobs that had a piece of the reserve
-	waits    sync.Map // ids of jobs → the error (text) that has stopped them for a while
+	lent     sync.Map // ordinals of canceled jobs that used the disk reserve
+	waits    sync.Map // job ID → reason it is stalled
 	random   *lockedReader
 	met      *metrics
 
-	// inherited are the files that stood in the spool when the process started.
-	// No upload of this process is among them.
+	// inherited lists the files present at startup.
 	inherited []string
 
-	wake    chan struct{} // holds one
+	wake    chan struct{} // capacity 1
 	life    context.Context
 	stop    context.CancelFunc
 	working sync.Mutex // held by Work
 
 	mu      sync.Mutex
 	closed  bool // guarded by mu
-	uploads int  // guarded by mu: files on their way into the spool
+	uploads int  // guarded by mu; in progress
 
-	reading sync.Mutex // held by whoever has an upload in memory to compare it
+	reading sync.Mutex // serializes ContentDigest
 
 	copying sync.Mutex
 	copies  map[string]*copied // by name; guarded by copying
 
-	// turns has a channel for each shard, which holds chunksAtOnce: whoever has put
-	// something in has its chunk on the way (J5). Set by the first Wake.
+	// turns holds a semaphore of size chunksAtOnce per shard (J5). The first Wake sets it.
 	turns []chan struct{}
 
-	// cut is how new imports and generated codes are cut into chunks.
+	// cut applies to new jobs.
 	cut cut
-	// rejectsDetailed and rejectsKept are rejectsDetailedBytesMax and rejectsKeptBytesMax;
-	// tests write less.
+	// Tests override these limits.
 	rejectsDetailed, rejectsKept int64
-	// retryFirst is the constant of that name; tests cannot wait so long.
+	// retryFirst is overridden by tests.
 	retryFirst time.Duration
 }
 
-// ErrClosed means that the runner was closed: nothing was done.
+// ErrClosed means that the runner is closed and nothing was done.
 var ErrClosed = errors.New("jobs: the runner is closed")
 
-// New opens the spool. Nothing runs, and no file is removed, before Work was called
-// and the first Wake.
+// New opens the spool. No job runs and no file is removed until both Work and Wake are called.
 func New(cfg Config) (*Runner, error) {
 	if cfg.Rand == nil {
 		cfg.Rand = rand.Reader
@@ -117,19 +112,18 @@ func New(cfg Config) (*Runner, error) {
 	return r, nil
 }
 
-// Wake makes the runner look for jobs. The first call says that the host is
-// ready: that its catalog and shards show everything that was ever acknowledged.
-// Until then a job's file looks like one that nobody wants. Call it again after
-// each job that is put into the catalog. It never waits.
+// Wake makes the runner check for jobs, without blocking. Call it after each new job. The first
+// call must wait until the catalog and shards reflect all acknowledged writes, or needed files are
+// removed as orphans.
 func (r *Runner) Wake() {
 	select {
 	case r.wake <- struct{}{}:
-	default: // it will look anyway
+	default: // already signaled
 	}
 }
 
-// Work runs jobs until ctx ends or the runner is closed, and returns when no goroutine of
-// theirs runs. Of the nodes that share a catalog one at a time works; it may be called again.
+// Work runs jobs until ctx is done or the runner closes, then waits for them to stop. It may be
+// called again, but on only one node at a time.
 func (r *Runner) Work(ctx context.Context) {
 	r.working.Lock()
 	defer r.working.Unlock()
@@ -141,18 +135,16 @@ func (r *Runner) Work(ctx context.Context) {
 	}
 }
 
-// Close stops the jobs where they are, and returns when no goroutine of theirs
-// runs. They stay in the catalog, and the next runner goes on with them.
+// Close interrupts all jobs and waits for them to stop. The next runner resumes them.
 func (r *Runner) Close() {
 	r.mu.Lock()
 	r.closed = true
 	r.mu.Unlock()
 	r.stop()
-	r.working.Lock() // Work has ended
+	r.working.Lock() // wait for Work
 	defer r.working.Unlock()
 }
 
-// lockedReader lets jobs share one source of chance.
 type lockedReader struct {
 	mu sync.Mutex
 	in io.Reader // guarded by mu

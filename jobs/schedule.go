@@ -7,13 +7,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// running is a job that has a place.
 type running struct {
 	project uint32
 	small   bool
 }
 
-// loop chooses jobs until ctx ends.
 func (r *Runner) loop(ctx context.Context) {
 	busy := map[uint32]running{}
 	over := make(chan uint32)
@@ -46,7 +44,7 @@ func (r *Runner) loop(ctx context.Context) {
 	}
 }
 
-// begin is done once, when the host is ready.
+// begin runs once, when the host is ready.
 func (r *Runner) begin() {
 	turns := make([]chan struct{}, r.cfg.Host.Shards())
 	for i := range turns {
@@ -56,9 +54,8 @@ func (r *Runner) begin() {
 	r.tidy()
 }
 
-// choose returns the job to start next, or nil: of those that may start, one of
-// the project with the fewest running, and of these the oldest. The last place is
-// for small jobs.
+// choose returns the oldest eligible job of the project with the fewest running, or nil. The last
+// slot is reserved for small jobs.
 func (r *Runner) choose(busy map[uint32]running) *catalog.Job {
 	large := 0
 	perProject := map[uint32]int{}
@@ -87,7 +84,6 @@ func (r *Runner) choose(busy map[uint32]running) *catalog.Job {
 	return best
 }
 
-// ours reports the kinds that this package runs; the others are somebody else's.
 func ours(kind string) bool {
 	switch kind {
 	case wire.AsyncGenerate, wire.AsyncCampaignImport, wire.AsyncVoucherImport:
@@ -96,8 +92,7 @@ func ours(kind string) bool {
 	return byRows(kind)
 }
 
-// small reports a job that will be over soon. An import may not know its total
-// yet; its file is as good.
+// small reports whether a job will finish quickly, using its file size if the total is unknown.
 func (r *Runner) small(job *catalog.Job) bool {
 	if job.Cancelled != 0 {
 		return true
@@ -106,7 +101,7 @@ func (r *Runner) small(job *catalog.Job) bool {
 		return job.Total <= smallCodesMax
 	}
 	if !spoolName(job.Spool) {
-		return true // it fails at once
+		return true // fails immediately
 	}
 	info, err := r.cfg.FS.Stat(r.path(job.Spool))
 	return err != nil || info.Size() <= smallFileBytesMax

@@ -19,63 +19,61 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// source is the file of an import.
+// source reads an import file.
 type source struct {
 	ctx                   context.Context
 	fs                    vfs.FS
 	path                  string
 	format                string
-	zone                  *time.Location // in which a date is a day
-	body                  []byte         // of a JSON file, whole
-	from                  *translated    // the rows of another system's file, else nil
-	seen                  headersSeen    // nil where the file is read once
-	collections, segments []string       // that corrections name
-	// how the file is read; nil for a job that an earlier version began.
+	zone                  *time.Location
+	body                  []byte      // JSON only
+	from                  *translated // nil for a generic file
+	seen                  headersSeen // nil for a single pass
+	collections, segments []string    // referenced by corrections
+	// how is nil for legacy jobs.
 	how *wire.ImportReading
-	// key finds the column that names the objects of a job by rows; -1 for none. It is nil for
-	// other jobs, and for one that an earlier version began.
+	// key returns the identifying column or -1. It is set only for non-legacy row jobs.
 	key func(header []string) int
-	// header is what the table that is being read calls a column of the docs; nil for a list in JSON.
+	// header maps a documented column name to the file's. It is nil for JSON.
 	header func(column string) string
-	// unclear is why nobody can say what the file means. One that was begun is finished as it was.
+	// unclear rejects an ambiguous file, unless its job has already started.
 	unclear error
 	// droppedPIN is set once dropLegacyPIN has changed a row.
 	droppedPIN bool
 	// ignoredLimit is an unsupported limiting field of some JSON row, if any has one.
 	ignoredLimit string
 
-	// talk is what is asked about a table that is studied, doubts what its last reading has left open, and watched its rows.
+	// Analysis state.
 	talk    *mapping.Talk
 	doubts  []wire.Doubt
-	lost    []string // the columns for which it was refused
+	lost    []string // columns that caused rejection
 	watched watched
 	twice   *twice
 	leftOut *leftOut
-	twins   []int                  // the lines whose codes stand in a row that a correction leaves out, too
+	twins   []int                  // lines whose code also appears in a row skipped by a correction
 	exists  func(code string) bool // Asked.Exists
 }
 
-// record is one row of a file: an item, or what is wrong with it.
+// record is a parsed row or its error.
 type record struct {
 	row  int64
-	item *wire.VoucherImport // the receiver's, unless it is bare
-	bare bool                // the item is a code and nothing else, and good until the next row
-	// unseen is how long the metadata is at most that the item lacks, since nobody looks at it.
+	item *wire.VoucherImport // owned by the receiver, unless bare
+	bare bool                // item has only a code and is valid until the next row
+	// unseen bounds the size of metadata that was not decoded.
 	unseen int
 	bad    *wire.FieldError
-	code   string // of a bad one, as far as it could be read
-	// Of a table that is studied: where the row begins, what its remarks say, and whether the request corrects it.
+	code   string // best effort, for invalid rows
+	// Used when analyzing tables.
 	line      int
 	remark    string
 	corrected bool
-	doubt     string // why its code may be worth something else than the list means
-	byHand    bool   // a correction names it
+	doubt     string // why the value may be misread
+	byHand    bool   // targeted by a correction
 
-	loses []wire.ImportLost // all that its code would come without
+	loses []wire.ImportLost // terms that would be dropped
 }
 
-// openSource reads the file through once: its digest must be the one that was
-// acknowledged (J2), and the number of rows is what the job is asked for.
+// openSource verifies the digest (J2) and returns the row count.
 func openSource(ctx context.Context, fs vfs.FS, path string, p *ImportParams, zone *time.Location, want catalog.Digest256) (s *source, rows int64, err error) {
 	s = &source{ctx: ctx, fs: fs, path: path, format: p.Format, zone: zone, how: p.Reading}
 	if s.how != nil && s.format == FormatCSV {
@@ -93,7 +91,7 @@ func openSource(ctx context.Context, fs vfs.FS, path string, p *ImportParams, zo
 		default:
 			return failf(wire.KeyInternalError, "files of format %q cannot be imported", s.format)
 		}
-		// The digest first: of a damaged file nothing else is worth telling.
+		// Report corruption before any parse error.
 		if _, err := io.Copy(io.Discard, in); err != nil {
 			return fmt.Errorf("read the spooled file: %w", err)
 		}
@@ -111,7 +109,7 @@ func openSource(ctx context.Context, fs vfs.FS, path string, p *ImportParams, zo
 	return s, rows, err
 }
 
-// checkDigest reads the file through once (J2).
+// checkDigest enforces J2.
 func (s *source) checkDigest(want catalog.Digest256) error {
 	return s.open(func(f io.Reader) error {
 		hash := sha256.New()
@@ -137,7 +135,6 @@ func (s *source) open(read func(io.Reader) error) error {
 	return errors.Join(err, f.Close())
 }
 
-// untilDone ends a long read when the runner is closed.
 type untilDone struct {
 	ctx context.Context
 	in  io.Reader
@@ -150,7 +147,6 @@ func (u *untilDone) Read(b []byte) (int, error) {
 	return u.in.Read(b)
 }
 
-// countCSV counts the rows. A *failure is about the file as a whole.
 func (s *source) countCSV(in io.Reader) (rows int64, err error) {
 	codes, err := wire.NewVoucherCSV(wire.NewCSVReader(in))
 	if err != nil {
@@ -183,7 +179,7 @@ func readBounded(in io.Reader) ([]byte, error) {
 	}
 	text, err := spreadsheet.UTF8(body)
 	if err != nil {
-		return body, nil // who reads it says what is wrong
+		return body, nil // the decoder reports the error
 	}
 	return text, nil
 }
@@ -196,8 +192,7 @@ func (s *source) countJSON() (rows int64, err error) {
 	return rows, err
 }
 
-// each hands out the rows in the order of the file, the same each time. An error
-// of yield ends the walk and is returned.
+// each yields rows deterministically in file order, stopping at the first error from yield.
 func (s *source) each(yield func(record) error) error {
 	if s.format == FormatJSON {
 		return s.eachJSON(yield)
@@ -243,7 +238,7 @@ func (s *source) eachJSON(yield func(record) error) error {
 	return errors.Join(err, stopped)
 }
 
-// readAsFirst reports that the first release read every row as this one does.
+// readAsFirst reports whether v1.0.0 parsed every row identically.
 func (s *source) readAsFirst(rules coupon.CodeRules) bool {
 	if s.format == FormatCSV {
 		known := false
@@ -262,17 +257,16 @@ func (s *source) readAsFirst(rules coupon.CodeRules) bool {
 			return errOther
 		}
 		if d := rec.item.Discount; s.format == FormatCSV && d != nil && d.Currency != "" {
-			return errOther // it took no currency beside a discount
+			return errOther // v1.0.0 had no discount currency
 		}
 		if code, err := rules.Parse(rec.item.Code); err == nil && code.Reserved() {
-			return errOther // it reserved fewer words
+			return errOther // v1.0.0 reserved fewer words
 		}
 		return nil
 	}) == nil
 }
 
-// keep copies what the decoder lends until the next item. Strings lie in the
-// body, which stays.
+// keep copies the memory that the decoder reuses. Strings alias the body, which is retained.
 func keep(item *wire.VoucherImport) *wire.VoucherImport {
 	own := *item
 	own.Metadata = slices.Clone(item.Metadata)

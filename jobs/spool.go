@@ -19,18 +19,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The spool's names. A file gets its name when it is whole and on disk, so one
-// with partSuffix is what a crash left of an upload.
+// Spool files are renamed into place once durable; partSuffix marks incomplete ones.
 //
-//	upload-<32 hex digits>         the input of a job
-//	rejects-<ordinal of the job>   which rows failed, see rejects.go
+//	upload-<32 hex digits>  job input
+//	rejects-<job ordinal>   failed rows
 const (
 	uploadPrefix = "upload-"
 	rejectPrefix = "rejects-"
 	partSuffix   = ".part"
 )
 
-// Errors of Spool. All mean that nothing was done: there is no file.
+// Errors returned by Spool. No file is left behind.
 var (
 	ErrUploadTooLarge = errors.New("jobs: the upload is larger than allowed")
 	ErrTooManyUploads = errors.New("jobs: too many uploads at once")
@@ -38,18 +37,14 @@ var (
 
 const (
 	copyBytes = 64 << 10
-	// syncBytes is how much of an upload may wait for the disk, so that its last
-	// fsync does not hold up those of the log for seconds.
+	// syncBytes bounds unsynced data, so an upload's final fsync does not stall the log.
 	syncBytes = 1 << 20
 )
 
-// Spool writes an upload to a file of the spool. On return the file and its name
-// are on disk (J2). The caller puts a job with the name and the digest into the
-// catalog, or calls Discard when it knows that there is no such job; what is
-// neither is removed at the next start. limit is in bytes, at most
-// coupon.UploadBytesMax, which 0 stands for. A body that has a Size is held against the
-// free space before a byte of it is read. An error other than those above is
-// the body's, the disk's, ErrClosed or ctx's.
+// Spool durably stores an upload (J2). The caller must create a job for it or call Discard;
+// otherwise the next startup removes it. limit is in bytes, capped at and defaulting to
+// coupon.UploadBytesMax. If body has a Size method, free space is checked first. Errors are
+// ErrUploadTooLarge, ErrTooManyUploads, ErrClosed, or I/O or context errors.
 func (r *Runner) Spool(ctx context.Context, body io.Reader, limit int64) (name string, digest catalog.Digest256, size int64, err error) {
 	if err := r.beginUpload(); err != nil {
 		return "", digest, 0, err
@@ -79,7 +74,7 @@ func (r *Runner) Spool(ctx context.Context, body io.Reader, limit int64) (name s
 	return name, digest, size, nil
 }
 
-// Discard removes an upload that became no job, or whose job is over.
+// Discard removes an upload that no job needs.
 func (r *Runner) Discard(name string) {
 	if !spoolName(name) {
 		return
@@ -151,7 +146,7 @@ func (r *Runner) writeUpload(ctx context.Context, path string, body io.Reader, l
 	return digest, size, f.Sync()
 }
 
-// openSpool makes the folder and lists what an earlier process left in it.
+// openSpool creates the directory and lists existing files.
 func openSpool(fs vfs.FS, dir string) ([]string, error) {
 	if err := fs.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
@@ -162,9 +157,7 @@ func openSpool(fs vfs.FS, dir string) ([]string, error) {
 	return fs.List(dir)
 }
 
-// tidy removes what an earlier process left and nobody wants: parts, uploads that
-// became no job or whose job is over, rejects of jobs that are forgotten. Uploads
-// of this process are not in the list.
+// tidy removes partial and orphaned files left by an earlier process.
 func (r *Runner) tidy() {
 	wanted := r.wanted()
 	for _, name := range r.inherited {
@@ -182,7 +175,7 @@ func (r *Runner) tidy() {
 	r.inherited = nil
 }
 
-// wanted are the files that a job needs, or would need to be undone.
+// wanted returns the uploads of active and undoable jobs.
 func (r *Runner) wanted() map[string]bool {
 	names := map[string]bool{}
 	for _, job := range append(r.cfg.Host.ActiveJobs(), r.cfg.Host.FinishedJobs(wire.AsyncVouchersMatching, UndoableMax)...) {
@@ -191,7 +184,7 @@ func (r *Runner) wanted() map[string]bool {
 	return names
 }
 
-// dropUndoable removes the files of changes that cannot be undone any more. Some may have ended at once.
+// dropUndoable removes files beyond UndoableMax. Several jobs may have finished together.
 func (r *Runner) dropUndoable() {
 	all := r.cfg.Host.FinishedJobs(wire.AsyncVouchersMatching, UndoableMax+atOnceMax)
 	for _, job := range all[min(len(all), UndoableMax):] {
@@ -201,7 +194,7 @@ func (r *Runner) dropUndoable() {
 	}
 }
 
-// spoolName reports names that Spool gives; nothing else is opened for a job.
+// spoolName reports whether name is a valid upload name. Jobs open no other input.
 func spoolName(name string) bool {
 	digits, ok := strings.CutPrefix(name, uploadPrefix)
 	if !ok || len(digits) != 32 {
@@ -211,7 +204,7 @@ func spoolName(name string) bool {
 	return err == nil
 }
 
-// RejectsName is the file of the list of rows of a job that failed.
+// RejectsName returns the file name of a job's reject list.
 func RejectsName(ordinal uint32) string {
 	return rejectPrefix + strconv.FormatUint(uint64(ordinal), 10)
 }
@@ -227,8 +220,7 @@ func rejectsOrdinal(name string) (uint32, bool) {
 
 func (r *Runner) path(name string) string { return r.cfg.FS.PathJoin(r.cfg.Dir, name) }
 
-// remove gives a file back. One that stays is removed at the next start, so it
-// is worth a line in the log and no more.
+// remove only logs failures, since startup cleans up again.
 func (r *Runner) remove(name string) {
 	if err := r.cfg.FS.Remove(r.path(name)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		r.cfg.Logger.Warn("jobs: a file could not be removed", "file", name, "error", err)

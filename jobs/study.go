@@ -16,59 +16,59 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Asked is what a request says of the file that it brings.
+// Asked is the input to Study.
 type Asked struct {
 	Format  string
-	Reading wire.ImportReading // what is known of it before it is read
-	Named   bool               // the codes go to the campaigns that the rows name
-	Cased   bool               // capitals make another code
+	Reading wire.ImportReading // settings known in advance
+	Named   bool               // codes go to their row's campaign
+	Cased   bool               // codes are case-sensitive
 	Now     wire.Time
-	// Memory is what the project remembers of answers, by the keys of Studied.Learned.
+	// Memory holds saved answers, keyed like Studied.Learned.
 	Memory map[string]wire.ImportAnswer
-	// Check begins a reading of the file. What it returns says why a row would not become a code. It
-	// is nil for a file that is imported: then the notes say what the answer of a dry run has in fields.
+	// Check returns a row validator for one pass of a dry run. If it is nil, results are reported
+	// as notes.
 	Check func() RowCheck
-	// Sums begins a reading of a file that is imported, as Check does, and is asked for rows that say money, or whose code
-	// is there: the notes leave out those that are refused.
+	// Sums replaces Check in a real import. It validates rows with amounts or existing codes, so
+	// totals exclude rejects.
 	Sums func() RowCheck
-	// Exists reports a code that the project has. What is wrong with its row does not matter: an import changes no code.
+	// Exists reports whether a code exists. Errors in its row are then irrelevant, since imports
+	// never update codes.
 	Exists func(code string) bool
-	// LimitsEach reports a row whose code is limited for each customer, by itself or by its campaign.
+	// LimitsEach reports whether a row or its campaign has a per-customer limit.
 	LimitsEach func(*wire.VoucherImport) bool
-	// Corrected reports a row that stood so in an earlier list, where somebody corrected it: see ImportParams.Corrected.
+	// Corrected reports whether an earlier import corrected the row with this digest.
 	Corrected func(row uint32) bool
 }
 
-// RowCheck says why a row would not become a code. Of a code that is there, or stands in the file before, differs says in what
-// the row is not the same.
+// RowCheck validates a row. For a duplicate code it also returns how the terms differ.
 type RowCheck func(*wire.VoucherImport) (bad *wire.Error, differs []wire.ImportDifference)
 
-// Studied is what was found out about a file.
+// Studied is the result of analyzing a file.
 type Studied struct {
-	Params    ImportParams // for a job that reads it in the same way
+	Params    ImportParams // for the import job
 	Report    *wire.ImportReport
-	Campaigns []*CampaignFound // that rows name, in the order of the file
+	Campaigns []*CampaignFound // in file order
 
-	// Learned is what the project is to remember of the answers of the request.
+	// Learned holds the answers to save.
 	Learned map[string]wire.ImportAnswer
 
-	// CommandBytes is what all codes take in commands at most, and Customers how many customers they name.
+	// CommandBytes bounds the encoded size of all codes. Customers counts customer references.
 	CommandBytes, Customers int64
-	// LargestCard is the most that one new gift card has, and OnCards what all have, in minor units.
+	// LargestCard and OnCards are the maximum and total new gift card balance, in minor units.
 	LargestCard, OnCards int64
-	// Collections and Segments are those that rows name.
+	// Collections and Segments are those referenced by rows.
 	Collections, Segments []string
-	// NoRoom: the report has a refusal, since there is no room for them.
+	// NoRoom is set if the file was rejected for lack of memory.
 	NoRoom bool
 
 	spendable []string // what the gift cards can pay, in each currency
-	unread    []string // the columns for which rows cannot be read until they are dropped
+	unread    []string // columns that block rows until dropped
 }
 
-// Study reads a spooled file once, before there is a job: how its cells are meant, and whether
-// nobody can say so.
+// Study analyzes a spooled file before its job exists, inferring its format and reporting
+// ambiguities.
 func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, error) {
-	asked, seen := *q, headersSeen{} // a study writes what it finds into q
+	asked, seen := *q, headersSeen{} // analysis modifies q
 	out, err := r.study(ctx, name, q, seen)
 	if err != nil || q.Check == nil {
 		return out, err
@@ -91,7 +91,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	p := ImportParams{Format: q.Format, Reading: &q.Reading}
 	var learned map[string]wire.ImportAnswer
 	if q.Format == FormatJSON {
-		talk := mapping.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // a list in JSON has no questions
+		talk := mapping.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // JSON raises no questions
 		talk.Map(q.Reading.Map)
 		p.Reading.Map = nil
 		talk.Read(p.Reading)
@@ -132,8 +132,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 	return out, nil
 }
 
-// EachCode reads a file that was studied, as its job will, and hands out the rows that can be read. Each is
-// good until the next one.
+// EachCode visits the valid rows of an analyzed file. Rows must not be retained.
 func (r *Runner) EachCode(ctx context.Context, name string, p *ImportParams, see func(*wire.VoucherImport)) error {
 	s := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, how: p.Reading}
 	if p.Format == FormatJSON {
@@ -153,7 +152,7 @@ func (r *Runner) EachCode(ctx context.Context, name string, p *ImportParams, see
 	}))
 }
 
-// CampaignOf names the campaign that the job puts a row into; "" for that of the job.
+// CampaignOf returns the row's target campaign, or "" for the job's.
 func (p *ImportParams) CampaignOf(row *wire.VoucherImport) string {
 	if p.Named {
 		return campaignIn(row)
@@ -161,10 +160,10 @@ func (p *ImportParams) CampaignOf(row *wire.VoucherImport) string {
 	return p.Into
 }
 
-// ErrTooManyRows means that a file is beyond RowsMax.
+// ErrTooManyRows means that a file exceeds RowsMax.
 var ErrTooManyRows = fmt.Errorf("the file has more than %d rows", RowsMax)
 
-// refusalOf is what is wrong with a file as a whole; "" for an error that is not the file's.
+// refusalOf returns the message of a file-level input error, or "" for other errors.
 func refusalOf(err error) string {
 	var whole *spreadsheet.FileError
 	var header *wire.CSVError
@@ -180,7 +179,7 @@ func refusalOf(err error) string {
 	return ""
 }
 
-// kind is the format by the first sign of the file: a list in JSON is no table.
+// kind detects JSON by its first character.
 func (s *source) kind(said string) (format string, err error) {
 	format = said
 	err = s.open(func(in io.Reader) error {
@@ -190,7 +189,7 @@ func (s *source) kind(said string) (format string, err error) {
 			return err
 		}
 		if head, err = spreadsheet.UTF8(head[:n]); err != nil {
-			return nil // a table says what is wrong
+			return nil // the table reader reports the error
 		}
 		text := strings.TrimLeft(strings.TrimPrefix(string(head), "\ufeff"), " \t\r\n")
 		if strings.HasPrefix(text, "[") || strings.HasPrefix(text, "{") {
@@ -201,8 +200,8 @@ func (s *source) kind(said string) (format string, err error) {
 	return format, err
 }
 
-// studyTable reads a table twice at most: again only if its rows mean something else than the first
-// reading supposed. Its sums would be wrong.
+// studyTable makes a second pass only if the first one's assumptions, and so its totals, were
+// wrong.
 func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) error {
 	var found, refused []string
 	s.doubts = nil
@@ -224,11 +223,11 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 						texts[i] = s.from.inTheirs(texts[i])
 					}
 				}
-			} else { // the first reading gives up on rows whose days or money it cannot tell yet
+			} else { // the first pass skips rows with ambiguous dates or amounts
 				s.doubts = append(slices.DeleteFunc(s.doubts, func(d wire.Doubt) bool { return d.Rows > 0 }), codes.Doubts()...)
 			}
 			if s.doubts = slices.DeleteFunc(s.doubts, func(d wire.Doubt) bool { return d.Kind == wire.QuestionTwice }); len(refused) == 0 {
-				s.doubts = append(s.doubts, s.twice.doubts()...) // of the last reading, which knows the money
+				s.doubts = append(s.doubts, s.twice.doubts()...) // only the last pass has correct amounts
 			}
 			t.report.Notes, t.report.Columns = append(append([]string{}, rows.Notes()...), found...), codes.Columns()
 			t.report.MetadataColumns, t.report.Refused = append([]string{}, codes.Metadata()...), append(t.report.Refused, refused...)
@@ -236,7 +235,8 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 			s.collections, s.segments = codes.Collections(), codes.Segments()
 			return nil
 		})
-		if open, _ := s.talk.Questions(); err != nil || !again || len(t.report.Refused) > 0 && len(open)+len(s.lost) == 0 { // questions tell sums, and a lost column gets one
+		// questions, including those for lost columns, need correct totals
+		if open, _ := s.talk.Questions(); err != nil || !again || len(t.report.Refused) > 0 && len(open)+len(s.lost) == 0 {
 			return err
 		}
 	}
@@ -263,7 +263,7 @@ func (s *source) studyJSON(p *ImportParams, t *tally, add func(record) error) er
 	return s.each(add)
 }
 
-// lendTable lends the file as rows of cells. Each call of open begins it anew.
+// lendTable opens the file for the duration of read. Each call to open starts over.
 func (s *source) lendTable(o spreadsheet.Options, read func(open func() (*spreadsheet.Table, error)) error) (err error) {
 	f, err := s.fs.Open(s.path, vfs.SequentialReadsOption)
 	if err != nil {
@@ -277,7 +277,6 @@ func (s *source) lendTable(o spreadsheet.Options, read func(open func() (*spread
 	return read(func() (*spreadsheet.Table, error) { return spreadsheet.Open(&atUntilDone{s.ctx, f}, info.Size(), o) })
 }
 
-// openTable opens a file of codes as rows of cells.
 func (s *source) openTable(read func(*spreadsheet.Table) error) error {
 	return s.lendTable(spreadsheet.Options{IsHeader: s.seen.namesCodes}, func(open func() (*spreadsheet.Table, error)) error {
 		rows, err := open()
@@ -288,7 +287,6 @@ func (s *source) openTable(read func(*spreadsheet.Table) error) error {
 	})
 }
 
-// table opens the file as rows of codes.
 func (s *source) table(how *wire.ImportReading, study bool, read func(*spreadsheet.Table, *wire.VoucherCSV) error) error {
 	return s.openTable(func(rows *spreadsheet.Table) (err error) {
 		rows.Rewrite(mapping.Rewriter(rows.Header(), how.Map))
@@ -306,7 +304,8 @@ func (s *source) table(how *wire.ImportReading, study bool, read func(*spreadshe
 		}
 		if s.header = codes.Header; s.from != nil {
 			codes.Digits(s.from.from.Digits())
-			s.from.from.Corrected(func(code, columns string) bool { // a code that is there loses nothing: an import does not change it
+			// existing codes are not modified, so they lose nothing
+			s.from.from.Corrected(func(code, columns string) bool {
 				return codes.Corrects(code, rows.Line(), columns) || slices.Contains(how.Outdated, rows.Line()) || s.exists != nil && s.exists(code)
 			})
 			s.header = func(column string) string { return s.from.from.Header(codes.Header(column)) }
@@ -315,7 +314,6 @@ func (s *source) table(how *wire.ImportReading, study bool, read func(*spreadshe
 	})
 }
 
-// atUntilDone ends a long read when the runner is closed.
 type atUntilDone struct {
 	ctx context.Context
 	in  io.ReaderAt
@@ -328,7 +326,6 @@ func (u *atUntilDone) ReadAt(b []byte, at int64) (int, error) {
 	return u.in.ReadAt(b, at)
 }
 
-// eachRow hands out the rows of a table.
 func (s *source) eachRow(codes *wire.VoucherCSV, yield func(record) error) error {
 	for row := int64(1); ; row++ {
 		item, err := codes.Read()

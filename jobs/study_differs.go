@@ -10,10 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// differencesMax is of how many rows a report says in what they differ.
+// differencesMax limits the differing rows detailed in a report.
 const differencesMax = 50
 
-// ask checks a row, and notes in what it differs from the code that stays.
+// ask validates a row and records how it differs from the existing code.
 func (t *tally) ask(check RowCheck, v *wire.VoucherImport) *wire.Error {
 	bad, differs := check(v)
 	if len(differs) == 0 || differs[0].VoucherID != "" && t.digest != nil && t.q.Corrected != nil && t.q.Corrected(t.digest()) {
@@ -32,7 +32,6 @@ func (t *tally) ask(check RowCheck, v *wire.VoucherImport) *wire.Error {
 	return bad
 }
 
-// keepForLater notes what the job keeps of a row that becomes a code.
 func (t *tally) keepForLater(rec *record) {
 	if t.firstCode == "" {
 		t.firstCode = strings.Clone(cutText(rec.item.Code, wire.CodeBytesMax))
@@ -42,7 +41,8 @@ func (t *tally) keepForLater(rec *record) {
 	}
 }
 
-// rowDigest sums up the row that was read last, as the file has it. Notes do not count, nor do secrets: a short one could be guessed from it.
+// rowDigest returns a function that hashes the current raw row. It excludes metadata, and secrets,
+// which could be brute-forced.
 func (s *source) rowDigest(codes *wire.VoucherCSV) func() uint32 {
 	var unread []string
 	for _, c := range codes.Columns() {
@@ -50,7 +50,7 @@ func (s *source) rowDigest(codes *wire.VoucherCSV) func() uint32 {
 			unread = append(unread, strings.TrimSpace(c.Name))
 		}
 	}
-	for _, name := range s.watched.header { // another system's file has other names than those that are read
+	for _, name := range s.watched.header { // source headers differ from translated ones
 		if mapping.IsSecret(name) {
 			unread = append(unread, strings.TrimSpace(name))
 		}
@@ -69,7 +69,6 @@ func (s *source) rowDigest(codes *wire.VoucherCSV) func() uint32 {
 	}
 }
 
-// noteDifferences says them in sentences, for who reads the notes alone.
 func (t *tally) noteDifferences() {
 	r := &t.report
 	if r.Differing == nil {

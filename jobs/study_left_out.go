@@ -10,24 +10,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An answer leaves out codes, and finds them by what their rows say. Another row of such a code, before or behind it, is left out
-// with it: else the code would come in on that row's terms. A correction of a line leaves out that row alone, since people choose
-// between two rows by it. Then the other one is pointed out.
+// When an answer skips a code, all its rows are skipped, or another row would import it. A line
+// correction skips only that row, since users choose between duplicates that way; the remaining row
+// is flagged.
 
-// struckTwin is said of the row by which a code comes in all the same.
 const struckTwin = "a correction skips another row with this code, so this row is imported"
 
-// leftOut are the codes of one reading that somebody has left out, by their hashes.
+// leftOut holds the hashes of codes skipped in one pass.
 type leftOut struct {
 	seed             maphash.Seed
-	declined, struck map[uint64]bool // by an answer, and by a correction
+	declined, struck map[uint64]bool // by answers and corrections, respectively
 }
 
 func newLeftOut() *leftOut {
 	return &leftOut{seed: maphash.MakeSeed(), declined: map[uint64]bool{}, struck: map[uint64]bool{}}
 }
 
-// compared is a code as the project compares it.
 func (q *Asked) compared(code string) string {
 	if q.Cased {
 		return code
@@ -39,7 +37,7 @@ func (l *leftOut) key(q *Asked, cell string) uint64 {
 	return maphash.String(l.seed, q.compared(strings.TrimSpace(wire.FromSheet(strings.TrimSpace(cell)))))
 }
 
-// noteLeftOut adds the row that was read last. A code that is there stays, whatever is left out.
+// noteLeftOut records the current row's code if it is skipped and does not exist.
 func (s *source) noteLeftOut(t *tally, codes *wire.VoucherCSV, rec *record) {
 	code, into := rec.code, s.leftOut.declined
 	if rec.item != nil {
@@ -56,7 +54,8 @@ func (s *source) noteLeftOut(t *tally, codes *wire.VoucherCSV, rec *record) {
 	}
 }
 
-// fillsSkipped reports that the row which was read last has something in a column whose codes are left out, and which no known system has.
+// fillsSkipped reports whether the current row has a value in an unrecognized column that causes
+// skipping.
 func (s *source) fillsSkipped(t *tally) bool {
 	cells, header := s.watched.cells, s.watched.header
 	if s.from != nil {
@@ -70,8 +69,8 @@ func (s *source) fillsSkipped(t *tally) bool {
 	return false
 }
 
-// findTwins reads the table for the rows by which a code that is left out would come in. It returns the lines that go with an answer,
-// and keeps the others in s.twins.
+// findTwins finds other rows of skipped codes. It returns those covered by an answer and stores the
+// rest in s.
 func (s *source) findTwins(t *tally, pace func(record) error) (lines []int, err error) {
 	l := s.leftOut
 	if l == nil || len(l.declined)+len(l.struck) == 0 {

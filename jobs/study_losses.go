@@ -11,23 +11,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A row may lose several conditions, and one answer holds for all rows that lose the same. So a row knows all of its losses, and
-// each loss all of its rows: else a code would come without a condition that nobody was shown for it.
+// A row may lose several conditions, and one answer covers all rows with the same loss. Both
+// directions are tracked so that no condition is dropped without being shown.
 
 const (
-	// losingMax is how many codes a loss lists, and losingRejectedMax how many rows that are rejected anyway. Who has more changes the file.
+	// losingMax and losingRejectedMax limit the accepted and rejected rows listed per loss.
 	losingMax         = 1000
 	losingRejectedMax = 20
-	// losingNotedMax is how many a note names.
+	// losingNotedMax limits the codes named in a note.
 	losingNotedMax = 20
-	// lossReadingsMax bounds the readings of foreseeLosses. A column can hide those behind it, and a reader knows three kinds of them.
+	// lossReadingsMax bounds the passes of foreseeLosses. One blocking column can mask others, and
+	// there are three kinds.
 	lossReadingsMax = 3
 )
 
-// notRead is the reason of a loss in a column that no known system has. It quotes no cell, since a job keeps it.
+// notRead is the loss reason for unknown columns. It quotes no cell, because jobs store it.
 const notRead = "it may restrict the code, but is ignored"
 
-// losing returns what lists the losses of the row that was read last. item is nil for a row that cannot be read.
+// losing returns a function that lists the current row's losses. item is nil for invalid rows.
 func (s *source) losing(t *tally) func(item *wire.VoucherImport) []wire.ImportLost {
 	sense, dropped := s.droppedColumns(t)
 	return func(item *wire.VoucherImport) (all []wire.ImportLost) {
@@ -52,13 +53,13 @@ func (s *source) losing(t *tally) func(item *wire.VoucherImport) []wire.ImportLo
 	}
 }
 
-// droppedColumn is one that the reader of codes would have refused. cell is its place in the file, and read that for the reader.
+// droppedColumn is a column that would otherwise be rejected. cell and read are its indexes before
+// and after translation.
 type droppedColumn struct {
 	name       string
 	cell, read int
 }
 
-// droppedColumns finds those of the request, and how they would have been read.
 func (s *source) droppedColumns(t *tally) (sense *wire.HeaderSense, all []droppedColumn) {
 	if len(t.drops) == 0 {
 		return nil, nil
@@ -69,7 +70,7 @@ func (s *source) droppedColumns(t *tally) (sense *wire.HeaderSense, all []droppe
 	}
 	sense, err := wire.SenseOf(header, how)
 	if err != nil {
-		return nil, nil // it is about the time zone, for which no row is read
+		return nil, nil // invalid time zone; no rows are read
 	}
 	for cell, name := range s.watched.header {
 		read := slices.IndexFunc(header, func(other string) bool { return strings.TrimSpace(other) == strings.TrimSpace(name) })
@@ -84,24 +85,24 @@ func (t *tally) dropsColumn(name string) bool {
 	return slices.ContainsFunc(t.drops, func(drop string) bool { return dialect.SameName(drop, name) })
 }
 
-// skips reports a loss for which a code is left out.
 func (t *tally) skips(l wire.ImportLost) bool {
 	return t.q.Reading.Skips(l.Column) && !t.dropsColumn(l.Column)
 }
 
-// losesUsers reports a used code with a limit for each customer, of which nobody says who has used it.
+// losesUsers reports whether v is a used code with a per-customer limit but no per-customer usage.
 func (t *tally) losesUsers(v *wire.VoucherImport) bool {
 	by := v.Redemption.RedeemedBy
 	unknown := by == nil || len(*by) == 0 && t.dropsColumn(wire.UsersColumn)
 	return unknown && v.Redemption.RedeemedQuantity.Or(0) > 0 && t.q.LimitsEach != nil && t.q.LimitsEach(v)
 }
 
-// awaitsUsers reports a row that is rejected only until somebody accepts this loss. The other questions are about it, too.
+// awaitsUsers reports whether the row is rejected only until that loss is accepted. Other questions
+// still apply to it.
 func awaitsUsers(rec *record, bad *wire.Error) bool {
 	return bad.Field == "redemption.redeemed_by" && rec.item.Redemption.RedeemedBy == nil
 }
 
-// addLosses adds a row to each of its losses. no is why it is rejected, whatever is accepted.
+// addLosses adds a row to each of its losses, with any unconditional rejection reason.
 func (t *tally) addLosses(rec *record, no string) {
 	if at := slices.IndexFunc(rec.loses, t.skips); at >= 0 && no == "" {
 		no = rec.loses[at].Reason
@@ -119,7 +120,7 @@ func (t *tally) addLosses(rec *record, no string) {
 			continue
 		}
 		row := t.rowOf(rec, no)
-		if row.As != nil { // they may be long, and do not say what it gives
+		if row.As != nil { // omit long, irrelevant fields
 			row.As.Metadata, row.As.AdditionalInfo, row.As.Redemption.RedeemedBy = nil, "", nil
 		}
 		l.Rows = append(l.Rows, row)
@@ -135,11 +136,11 @@ func (t *tally) loss(lost wire.ImportLost) *wire.ImportLoss {
 	return &r.Losses[at]
 }
 
-// foreseeLosses lists the losses of a dry run in which some rows cannot be read before a column is dropped: it reads the file
-// without these columns. asked is the request as it came.
+// foreseeLosses repeats a dry run without its blocking columns to list the resulting losses. It
+// needs the unmodified request.
 func (r *Runner) foreseeLosses(ctx context.Context, name string, asked Asked, seen headersSeen, found *Studied) error {
 	if len(found.Report.Questions) > 0 {
-		return nil // their answers say what these columns are
+		return nil // the answers will map these columns
 	}
 	said := asked.Reading.ImportHints
 	for unread, n := found.unread, 0; len(unread) > 0 && n < lossReadingsMax; n++ {
@@ -158,7 +159,7 @@ func (r *Runner) foreseeLosses(ctx context.Context, name string, asked Asked, se
 	return nil
 }
 
-// lossesForJob are those with which codes come in, with no more of a row than its line and its code.
+// lossesForJob returns the accepted losses, reducing rows to line and code.
 func lossesForJob(all []wire.ImportLoss) (kept []wire.ImportLoss) {
 	for _, l := range all {
 		if !l.Accepted || l.Codes == 0 {
@@ -176,7 +177,7 @@ func lossesForJob(all []wire.ImportLoss) (kept []wire.ImportLoss) {
 	return kept
 }
 
-// halveRows shortens the longest list. It is false once all are empty.
+// halveRows halves the longest list and returns false once all are empty.
 func halveRows(all []wire.ImportLoss) bool {
 	var longest *wire.ImportLoss
 	for i := range all {
@@ -190,7 +191,6 @@ func halveRows(all []wire.ImportLoss) bool {
 	return longest != nil
 }
 
-// noteLosses says them in sentences, for who reads the notes alone.
 func (t *tally) noteLosses() {
 	for _, l := range lossesForJob(t.report.Losses) {
 		var codes []string

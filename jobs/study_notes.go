@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// note says what nobody wrote into the file and would be seen only when a code is redeemed.
+// note adds notes on implicit behavior that would otherwise surface only at redemption.
 func (t *tally) note() {
 	r := &t.report
 	limited := slices.ContainsFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Field == "redemption_quantity" })
@@ -47,7 +47,7 @@ func (t *tally) note() {
 	if t.limitedCards > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("cards with a usage limit: %d. Any balance left after the last use cannot be spent", t.limitedCards))
 	}
-	if len(r.Refused) > 0 { // then it is not known what the amounts are
+	if len(r.Refused) > 0 { // amounts are unreliable
 		return
 	}
 	t.noteDifferences()
@@ -62,7 +62,6 @@ func (t *tally) note() {
 	}
 }
 
-// noteSums says what a dry run has in fields.
 func (t *tally) noteSums() {
 	r := &t.report
 	if r.Inactive > 0 {
@@ -77,8 +76,8 @@ func (t *tally) noteSums() {
 	}
 }
 
-// isPreset reports the columns of an export for which nobody chose any, here or at Voucherify. They are also those with
-// which people begin a file.
+// isPreset recognizes the default export columns of Scrip and Voucherify, which hand-written files
+// also use.
 func isPreset(columns []wire.ImportColumn) bool {
 	if n := len(columns); n > 0 && dialect.SameName(columns[n-1].Name, "currency") {
 		columns = columns[:n-1]
@@ -88,7 +87,7 @@ func isPreset(columns []wire.ImportColumn) bool {
 	})
 }
 
-// wasRead reports rows that are rejected, though nothing is wrong with how they are written.
+// wasRead reports whether the rejected rows were well formed.
 func wasRead(no wire.ImportReject) bool {
 	return no.Reason == wire.KeyDuplicateFound || no.Reason == wire.ReasonLeftOut
 }

@@ -9,11 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ListOfCodes is wire.ImportAnswer.List of what is answered about a file of codes.
+// ListOfCodes is the wire.ImportAnswer.List of code files.
 const ListOfCodes = "codes"
 
-// studyAsking is studyTable with what is asked and answered about the file. An answer about its money, its days or
-// the gaps of its rows has it read once more.
+// studyAsking wraps studyTable with questions, rereading when an answer affects amounts, dates or
+// missing values.
 func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, pace func(record) error) (learned map[string]wire.ImportAnswer, err error) {
 	if s.talk, err = s.survey(t.q, pace); err != nil {
 		return nil, err
@@ -46,7 +46,7 @@ func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, 
 	return s.talk.Learned(), nil
 }
 
-// refuseFor has the report say once what is wrong with the file as a whole. It returns any other error.
+// refuseFor adds a file-level error to the report once and returns any other error.
 func (t *tally) refuseFor(err error) error {
 	why := refusalOf(err)
 	if why == "" {
@@ -58,7 +58,7 @@ func (t *tally) refuseFor(err error) error {
 	return nil
 }
 
-// TellQuestions adds to a report what was asked and answered, after the last question. It refuses answers that belong to none.
+// TellQuestions adds the final questions and answers to r, and rejects unmatched answers.
 func TellQuestions(talk *mapping.Talk, r *wire.ImportReport) {
 	r.Questions, r.Answered = talk.Questions()
 	var before []string
@@ -75,10 +75,10 @@ func TellQuestions(talk *mapping.Talk, r *wire.ImportReport) {
 	}
 }
 
-// watched are rows of which somebody needs the cells besides the code that they become.
+// watched retains the current row's raw cells.
 type watched struct {
 	wire.Rows
-	cells  []string // of the row that was read last
+	cells  []string
 	header []string
 }
 
@@ -88,7 +88,7 @@ func (w *watched) Read() (_ []string, err error) {
 	return w.cells, err
 }
 
-// watching has the gift cards of a reading added to the answers that concern them, and its rows compared.
+// watching wraps add to track losses, warnings, duplicates and gift card totals per answer.
 func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) error) func(record) error {
 	how := &t.q.Reading
 	s.talk.BeginMoney()
@@ -122,8 +122,8 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 	}
 }
 
-// doubtOf says why the row that was read last may be worth something else than the list means; "" for nothing. An answer about single
-// rows was given at the sight of other ones, if an earlier list has it.
+// doubtOf returns why the current row may be misread, or "". Saved answers are flagged because they
+// were given for other rows.
 func (s *source) doubtOf(code *wire.VoucherImport, codes *wire.VoucherCSV) string {
 	switch rests := codes.RestsOn(); {
 	case s.from != nil:

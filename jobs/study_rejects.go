@@ -8,11 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// rejectKinds are the rows of a file that would be rejected, those together whose reason differs in numbers and quoted
-// cells alone.
+// rejectKinds groups rejects by message, ignoring numbers and quoted text.
 type rejectKinds map[string]*wire.ImportReject
 
-// rejectKindsMax bounds a report.
 const rejectKindsMax = 100
 
 func (k rejectKinds) add(row int64, line int, object, key, details string) {
@@ -20,7 +18,7 @@ func (k rejectKinds) add(row int64, line int, object, key, details string) {
 	one := k[kind]
 	if one == nil {
 		if len(k) == rejectKindsMax {
-			kind = "" // the others
+			kind = "" // overflow bucket
 		}
 		if one = k[kind]; one == nil {
 			one = &wire.ImportReject{Row: row, Line: line, Code: cutText(object, detailsBytesMax), Reason: key, Details: details}
@@ -44,7 +42,7 @@ func kindOf(details string) string {
 	return b.String()
 }
 
-// list has the most frequent first.
+// list sorts by descending frequency.
 func (k rejectKinds) list() []wire.ImportReject {
 	all := make([]wire.ImportReject, 0, len(k))
 	for _, one := range k {

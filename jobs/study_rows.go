@@ -12,20 +12,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Single rows of a table that somebody should look at: those with a remark, those that would be rejected, and two of one code.
-
 const (
-	// reviewMax is how many rows a dry run lists. Who has more corrects the file.
+	// reviewMax limits the rows that a dry run lists for review.
 	reviewMax = 100
-	// comparedMax bounds memory: a row is compared with the first ones of its file.
+	// comparedMax bounds the initial rows retained for duplicate detection.
 	comparedMax = 100_000
-	// outdatedMax is how many lines a job can keep to leave them out.
-	outdatedMax = 500
-	// twiceShownMax is how many rows of codes that stand twice a question shows.
+	// outdatedMax limits the skipped lines that a job stores.
+	outdatedMax   = 500
 	twiceShownMax = 12
 )
 
-// review adds a row of a dry run to those that can be corrected. no is why it would be rejected.
+// review lists a dry run row that has a remark, warning, correction, loss or rejection.
 func (t *tally) review(rec *record, no string) {
 	if t.check == nil || rec.line == 0 || no == "" && rec.remark+rec.doubt == "" && !rec.corrected && len(rec.loses) == 0 {
 		return
@@ -43,7 +40,6 @@ func (t *tally) review(rec *record, no string) {
 	t.report.Review = append(t.report.Review, row)
 }
 
-// rowOf is a row with what it would become, or with why it would be rejected.
 func (t *tally) rowOf(rec *record, no string) wire.ImportRow {
 	row := wire.ImportRow{Line: rec.line, Code: rec.code, Rejected: no}
 	if rec.item != nil {
@@ -57,7 +53,7 @@ func (t *tally) rowOf(rec *record, no string) wire.ImportRow {
 	return row
 }
 
-// cardDoubt is for a card whose row limits its uses: a list of discounts and cards often has 1 for all of them. It is "" for any other code.
+// cardDoubt warns of a card with a usage limit, since mixed files often set 1 for every row.
 func cardDoubt(v *wire.VoucherImport) string {
 	limit, limited := v.Redemption.Quantity.Get()
 	holds := v.Gift != nil && moneyLeft(v) > 0 || v.LoyaltyCard != nil && v.LoyaltyCard.Balance.Or(v.LoyaltyCard.Points.Or(0)) > 0
@@ -73,7 +69,7 @@ func cardDoubt(v *wire.VoucherImport) string {
 	}
 }
 
-// makeRoom takes the last row that is not rejected out of a full review.
+// makeRoom evicts the last accepted row from the review list.
 func (t *tally) makeRoom() bool {
 	for i, row := range slices.Backward(t.report.Review) {
 		if row.Rejected == "" {
@@ -84,7 +80,7 @@ func (t *tally) makeRoom() bool {
 	return false
 }
 
-// writeTerms says the money of a row, and its conditions. currency is that of amounts without one.
+// writeTerms sets a row's amounts and conditions. currency is the default.
 func writeTerms(row *wire.ImportRow, currency string) {
 	written := func(amount wire.Opt[int64], own string) string {
 		if money, has := amount.Get(); has {
@@ -107,11 +103,10 @@ func writeTerms(row *wire.ImportRow, currency string) {
 	}
 }
 
-// writeDays says the first and the last day of a row.
 func writeDays(row *wire.ImportRow, zone string) {
 	in, err := time.LoadLocation(zone)
 	if err != nil {
-		return // no row of the file is read then
+		return // no rows are read in this case
 	}
 	if from := int64(row.As.StartDate); from != 0 {
 		row.FirstDay = time.UnixMilli(from).In(in).Format(time.DateOnly)
@@ -121,26 +116,26 @@ func writeDays(row *wire.ImportRow, zone string) {
 	}
 }
 
-// shownAs is a row for a report, which is shown to whoever stands by.
+// shownAs returns a copy without the PIN.
 func shownAs(item *wire.VoucherImport) *wire.VoucherImport {
 	as := keep(item)
 	as.PIN, as.HasPIN = "", as.PIN != ""
 	return as
 }
 
-// twice finds the codes that stand in several rows which differ.
+// twice finds codes with conflicting rows.
 type twice struct {
 	seed  maphash.Seed
-	rows  map[uint64]rowSeen // the last of each code
-	same  map[uint64][]int   // the lines of codes that stand several times
-	open  []uint64           // those of them whose rows differ, in the order of the file
+	rows  map[uint64]rowSeen // last row per code
+	same  map[uint64][]int   // lines per repeated code
+	open  []uint64           // conflicting codes, in file order
 	shown []wire.ImportValue
 }
 
 type rowSeen struct {
 	line  int
 	cells uint64
-	worth int64 // of a gift card, or the money that a discount takes off; -1 for another code
+	worth int64 // gift balance or amount off; otherwise -1
 
 	percent wire.Percent
 }
@@ -149,7 +144,7 @@ func newTwice() *twice {
 	return &twice{seed: maphash.MakeSeed(), rows: map[uint64]rowSeen{}, same: map[uint64][]int{}}
 }
 
-// add notes a row that can be read. code is as the project compares it.
+// add records a valid row. code must be normalized.
 func (t *twice) add(code string, rec *record, cells []string, currency string) {
 	key, row := maphash.String(t.seed, code), rowSeen{line: rec.line, worth: -1}
 	before, met := t.rows[key]
@@ -190,7 +185,7 @@ func (t *twice) add(code string, rec *record, cells []string, currency string) {
 	}
 }
 
-// doubts asks which of the rows holds. Of more than a job can keep the first one does, unasked.
+// doubts asks which duplicate wins. Beyond outdatedMax, the first wins without a question.
 func (t *twice) doubts() []wire.Doubt {
 	d := wire.Doubt{Kind: wire.QuestionTwice, Rows: int64(len(t.open)), Values: t.shown,
 		Ways: []wire.ImportChoice{{Means: wire.MeansFirst}, {Means: wire.MeansLast}, {Means: wire.MeansSkip}}, Lines: map[string][]int{}}

@@ -9,28 +9,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// tally sums up what a file would become.
+// tally accumulates an import report.
 type tally struct {
 	q      *Asked
-	check  RowCheck                   // of this reading
-	sums   RowCheck                   // as in Asked, of this reading
-	header func(column string) string // as in source
+	check  RowCheck
+	sums   RowCheck
+	header func(column string) string
 	report wire.ImportReport
-	once   int64 // codes that can be used once since no cell says more
-	ended  int64 // codes that nobody can use any more
+	once   int64 // codes that default to single use
+	ended  int64 // expired codes
 
-	fixedPrices  int64    // codes that set the price
-	fixedExample string   // the price that the first of them sets
+	fixedPrices  int64
+	fixedExample string
 	limitedCards int64    // see cardDoubt
-	drops        []string // the columns that the request drops. Answers add others to the reading
+	drops        []string // dropped by the request, not by answers
 
-	firstOnce []string // the first of the codes that can be used once
+	firstOnce []string // sample of single-use codes
 	there     []int64  // see ImportParams
-	unlisted  int64    // rows to look at for which the report has no room
+	unlisted  int64    // review rows beyond reviewMax
 	corrected []uint32 // see ImportParams
 	firstCode string
 
-	digest func() uint32 // of the row that was read last; nil for a list in JSON
+	digest func() uint32 // hashes the current row; nil for JSON
 
 	commandBytes, customers int64 // see Studied
 
@@ -44,7 +44,6 @@ type moneyKind struct{ of, currency string }
 
 type sum struct{ count, smallest, largest, total, inactive, live, spendable int64 }
 
-// firstRows is how many rows a report shows as they will be.
 const firstRows = 5
 
 func newTally(q *Asked) *tally {
@@ -53,7 +52,7 @@ func newTally(q *Asked) *tally {
 	return t
 }
 
-// NewReport returns one that says nothing yet.
+// NewReport returns an empty report.
 func NewReport() *wire.ImportReport {
 	return &wire.ImportReport{Object: "import_report", Notes: []string{}, Columns: []wire.ImportColumn{}, MetadataColumns: []string{},
 		Money: []wire.ImportMoney{}, First: []wire.VoucherImport{}, Rejects: []wire.ImportReject{}, Refused: []string{}}
@@ -104,7 +103,8 @@ func (t *tally) add(rec record) error {
 	}
 	t.review(&rec, "")
 	says := rec.item.Gift != nil || rec.item.Discount != nil
-	lacks := !says && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == "" // nothing says what it gives
+	// no value from any source
+	lacks := !says && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == ""
 	if t.sums != nil && (says || lacks || len(rec.loses) > 0 || !rec.bare && t.q.Exists != nil && t.q.Exists(rec.item.Code)) {
 		if bad := t.ask(t.sums, rec.item); bad != nil {
 			t.isThere(rec.row, rec.item.Code, bad.Key)
@@ -116,7 +116,6 @@ func (t *tally) add(rec record) error {
 	return nil
 }
 
-// refuse counts a row that would not become a code.
 func (t *tally) refuse(rec *record, code, key, details string) {
 	if t.isThere(rec.row, code, key) {
 		key, details = wire.KeyDuplicateFound, messages.CodeExists
@@ -126,7 +125,7 @@ func (t *tally) refuse(rec *record, code, key, details string) {
 	}
 }
 
-// isThere notes a row that is refused for what it says, and whose code the project has. A job keeps as many as an import corrects.
+// isThere records an invalid row whose code exists, up to wire.FixesMax rows.
 func (t *tally) isThere(row int64, code, key string) bool {
 	if key == wire.KeyDuplicateFound || key == wire.ReasonLeftOut || code == "" || t.q.Exists == nil || len(t.there) == wire.FixesMax || !t.q.Exists(code) {
 		return false
@@ -135,7 +134,6 @@ func (t *tally) isThere(row int64, code, key string) bool {
 	return true
 }
 
-// weigh adds what a code takes at most.
 func (t *tally) weigh(rec *record) {
 	p := placed{issued: rec.item.Code, item: rec.item}
 	if rec.bare {
@@ -165,7 +163,6 @@ func (t *tally) reject(rec *record, code, key, details string) {
 	t.rejects.add(rec.row, rec.line, code, key, details)
 }
 
-// sumUp adds what a code is worth.
 func (t *tally) sumUp(v *wire.VoucherImport) {
 	how := &t.q.Reading
 	ended := v.ExpirationDate != 0 && v.ExpirationDate <= t.q.Now
@@ -218,7 +215,6 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 	t.report.UsesLeft += max(0, left-v.Redemption.RedeemedQuantity.Or(0))
 }
 
-// moneyLeft is what a gift card has.
 func moneyLeft(v *wire.VoucherImport) int64 {
 	return v.Gift.Balance.Or(max(0, v.Gift.Amount.Or(0)-v.Redemption.RedeemedAmount.Or(0)))
 }
@@ -236,7 +232,6 @@ func (t *tally) addMoney(of, currency string, amount int64) *sum {
 	return s
 }
 
-// done completes the report.
 func (t *tally) done(p *ImportParams) *wire.ImportReport {
 	r := &t.report
 	if r.Format, r.From = p.Format, p.Reading.From; r.From == nobodys {

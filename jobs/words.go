@@ -7,10 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who brings a table knows its columns, and no fields of the API.
-
-// columnsOf are the columns for what a request says in a field. The first one that the file has is meant, or else
-// the first.
+// columnsOf maps API fields to columns. The first one present in the file is used, or else the
+// first.
 var columnsOf = map[string][]string{
 	"type":                         {"voucher_type", "type"},
 	"redemption.quantity":          {"redemption_quantity", "uses_left", "single_use"},
@@ -41,20 +39,19 @@ var columnsOf = map[string][]string{
 	"holder.phone":                 {"holder_phone"},
 }
 
-// fieldPath is a field of a request in a message, as redemption.redeemed_by[0].
+// fieldPath matches paths such as redemption.redeemed_by[0].
 var fieldPath = regexp.MustCompile(`\b(?:[a-z]+_[a-z_]+|(?:redemption|gift|loyalty_card|discount|holder))(?:\.[a-z_]+)?(?:\[[0-9]+\])?(?:\.[a-z_]+)?`)
 
-// inColumns says what is wrong with a row in the words of its file. header is what the file calls a column of
-// the docs; "" for one that it does not have.
+// inColumns rewrites an error with the file's column names. header returns "" for absent columns.
 func inColumns(e *wire.Error, header func(column string) string) string {
-	if header == nil { // a list in JSON
+	if header == nil { // JSON
 		return Sentence(e)
 	}
 	own := *e
 	own.Field = columnOf(e.Field, header)
 	text := fieldPath.ReplaceAllStringFunc(strings.TrimPrefix(strings.TrimPrefix(Sentence(&wire.Error{Message: e.Message, Details: e.Details}), e.Field), " "), func(path string) string {
 		if !strings.ContainsAny(path, "._") {
-			return path // a word
+			return path // an ordinary word
 		}
 		return columnOf(path, header)
 	})

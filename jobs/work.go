@@ -14,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// work is one job while it runs.
+// work is the state of a running job.
 type work struct {
 	r       *Runner
 	job     *catalog.Job
@@ -23,25 +23,24 @@ type work struct {
 
 	// Set before the first lane starts.
 	total   int64
-	file    *ImportParams // of an import
-	src     *source       // of an import; its header is there once a row is
-	rejects *rejects      // nil for a job that generates
-	done    atomic.Int64  // rows of a job by rows that were carried out
+	file    *ImportParams // imports only
+	src     *source       // imports only; header is set by the first row
+	rejects *rejects      // nil for generation
+	done    atomic.Int64  // completed rows of a row job
 
-	halted chan struct{} // closed when the job has failed: no new chunk begins
+	halted chan struct{} // closed on failure; no more chunks start
 
 	mu       sync.Mutex
-	reason   error     // guarded by mu: why the job failed
-	reported time.Time // guarded by mu: the last Progress
+	reason   error     // guarded by mu
+	reported time.Time // guarded by mu; time of the last Progress
 
-	telling sync.Mutex // held while a report is told: one after the other never goes back
+	telling sync.Mutex // keeps progress reports monotonic
 
-	keeping sync.Mutex // held while other nodes copy the list of failed rows
-	kept    Standing   // of their copies; guarded by keeping
+	keeping sync.Mutex // held while replicating the reject list
+	kept    Standing   // replicated version; guarded by work.keeping
 }
 
-// failure ends a job as failed. Any other error but the context's does too, as an
-// internal one.
+// failure fails a job with an error key. Other non-context errors become internal errors.
 type failure struct {
 	key  string
 	text string
@@ -49,18 +48,17 @@ type failure struct {
 
 func (f *failure) Error() string { return f.key + ": " + f.text }
 
-// Failed ends a job, where it is returned for a row.
+// Failed returns an error that fails the whole job when returned for a row.
 func Failed(key, text string) error { return &failure{key, text} }
 
 func failf(key, format string, args ...any) error {
 	return &failure{key, fmt.Sprintf(format, args...)}
 }
 
-// run takes a job as far as it goes: to its end, or to the runner's.
 func (r *Runner) run(ctx context.Context, job *catalog.Job) {
 	w, err := r.untilRoom(ctx, job)
 	if ctx.Err() != nil {
-		return // goes on at the next start
+		return // resumes in the next run
 	}
 	if err := w.finish(ctx, w.result(err)); err != nil {
 		return
@@ -95,8 +93,8 @@ func (w *work) execute(ctx context.Context) error {
 	return w.importFile(ctx)
 }
 
-// campaign is the job's as it is now; nil for standalone codes. One that was
-// deleted ends the job: nobody could use the codes.
+// campaign returns the job's current campaign, or nil for standalone codes. A deleted campaign
+// fails the job.
 func (w *work) campaign() (*catalog.Campaign, error) {
 	if w.job.Campaign == 0 {
 		return nil, nil
@@ -108,10 +106,9 @@ func (w *work) campaign() (*catalog.Campaign, error) {
 	return c, nil
 }
 
-// chunkJob is the job's name in the shards.
+// chunkJob returns the job's ID in the shards.
 func (w *work) chunkJob() uint64 { return uint64(w.job.Ordinal) }
 
-// applied sums what the shards applied of the job.
 func (w *work) applied() (created, failed int64) {
 	if byRows(w.job.Kind) {
 		return w.done.Load(), 0
@@ -125,7 +122,7 @@ func (w *work) applied() (created, failed int64) {
 	return created, failed
 }
 
-// halt ends the job for a reason, the first of which counts.
+// halt stops the job. The first reason wins.
 func (w *work) halt(reason error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -135,15 +132,13 @@ func (w *work) halt(reason error) {
 	}
 }
 
-// haltReason is nil while the job goes on.
 func (w *work) haltReason() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.reason
 }
 
-// report tells how far the job is, at most once in progressEvery. It is only for
-// people to look at, so a report that fails is left out.
+// report publishes best-effort progress, at most once per progressEvery.
 func (w *work) report(ctx context.Context) {
 	if !w.telling.TryLock() {
 		return
@@ -173,20 +168,18 @@ func (w *work) progress() *catalog.JobProgress {
 	return p
 }
 
-// tell is report for what the next start goes by: it returns when the catalog has it.
+// tell durably records the progress from which the job resumes.
 func (w *work) tell(ctx context.Context) error {
 	return w.retry(ctx, "progress", func() error { return w.r.cfg.Host.Progress(ctx, w.progress()) })
 }
 
-// due reports that it is time to tell how far the job is.
 func (w *work) due() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.reported.IsZero() || w.r.cfg.Clock.Now().Sub(w.reported) >= progressEvery
 }
 
-// result says what the job came to. Nothing of it is on its way any more, so the
-// shards' counts are final, and what they did not create has failed (J1).
+// result requires that nothing is in flight, so rows not created have failed (J1).
 func (w *work) result(err error) *catalog.JobFinish {
 	f := &catalog.JobFinish{
 		Project: w.job.Project, Job: w.job.Ordinal, Status: catalog.JobDone, Total: w.total,
@@ -219,7 +212,6 @@ func (w *work) result(err error) *catalog.JobFinish {
 	return f
 }
 
-// outOfMemory says how far a job came, and how it goes on.
 func outOfMemory(kind string, f *catalog.JobFinish) *failure {
 	then := "restart the job"
 	switch kind {
@@ -231,7 +223,7 @@ func outOfMemory(kind string, f *catalog.JobFinish) *failure {
 	return &failure{wire.KeyCapacity, fmt.Sprintf("The memory is full: %d done, %d remaining. %s. Then %s", f.Created, f.Failed, messages.IncreaseMemory, then)}
 }
 
-// finish writes the result, for as long as it takes. The error is ctx's.
+// finish stores the result, retrying until ctx is done.
 func (w *work) finish(ctx context.Context, f *catalog.JobFinish) error {
 	err := w.retry(ctx, "finish", func() error { return w.r.cfg.Host.Finish(ctx, f) })
 	if err != nil {
@@ -243,15 +235,14 @@ func (w *work) finish(ctx context.Context, f *catalog.JobFinish) error {
 	return nil
 }
 
-// Waits says what a job of this node has been waiting for; "" for nothing.
+// Waits returns why a local job is stalled, or "".
 func (r *Runner) Waits(job string) string {
 	why, _ := r.waits.Load(job)
 	text, _ := why.(string)
 	return text
 }
 
-// retry calls do, which may fail for a while, until it succeeds, the job's own failure
-// ends it, or ctx does (J6).
+// retry calls do with backoff until it succeeds, fails the job or ctx is done (J6).
 func (w *work) retry(ctx context.Context, what string, do func() error) error {
 	waits := false
 	for wait := w.r.retryFirst; ; wait = min(2*wait, retryMost) {

@@ -10,15 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/mails"
 )
 
-// place is where something is put into a text.
 var place = regexp.MustCompile(`\{[^{}]*\}`)
 
-// pluralForms are those of Unicode's CLDR, by which browsers choose.
+// pluralForms lists the CLDR plural categories that browsers use.
 var pluralForms = []string{"zero", "one", "two", "few", "many", "other"}
 
 const noSuchText = "unknown key in this version of Scrip"
 
-// keepWhatFits takes out of the file what cannot be used (LA1), and notes that and what is missing.
+// keepWhatFits removes invalid translations (LA1) and records invalid and missing keys.
 func (l *Language) keepWhatFits(english *File) {
 	if err := l.Forms.Check(); err != nil {
 		l.unfit("forms", err.Error())
@@ -51,7 +50,7 @@ func keep[T any](l *Language, at string, ours, english map[string]T, fits func(a
 	}
 }
 
-// unfit notes why a text is left out, and returns false.
+// unfit records why a translation was dropped and returns false.
 func (l *Language) unfit(at, why string) bool {
 	l.Unfit = append(l.Unfit, at+": "+why)
 	return false
@@ -90,7 +89,7 @@ func (l *Language) fits(at string, ours, english any) bool {
 	return l.unfit(at, noSuchText)
 }
 
-// textFits lets a text leave out no place: what is put there is an amount, a day or a name that the reader needs.
+// textFits requires exactly the English placeholders, since they carry amounts, dates and names.
 func (l *Language) textFits(at, text, english string) bool {
 	if strings.TrimSpace(text) == "" && english != "" {
 		return false // not translated yet

@@ -7,30 +7,30 @@ import (
 	"github.com/scrip-engine/scrip/mails"
 )
 
-// File is all words of one language. What it lacks stays English.
+// File holds the translations for one language. Missing entries fall back to English.
 type File struct {
-	// Name is what the language calls itself.
+	// Name is the language's native name.
 	Name  string      `json:"name"`
 	Forms mails.Forms `json:"forms"`
-	// Shoppers has the sentences of refusals, by the English ones.
+	// Shoppers holds decline messages, keyed by their English text.
 	Shoppers map[string]string     `json:"shoppers"`
 	Mails    map[string]mails.Text `json:"mails"`
 	Pages
 }
 
-// Pages are the words that browsers get.
+// Pages holds the strings sent to browsers.
 type Pages struct {
 	Customer Words `json:"customer,omitempty"`
 	Till     Words `json:"till,omitempty"`
 	Console  Words `json:"console,omitempty"`
-	// Server has what the server says in the console, by the English sentences.
+	// Server holds server messages shown in the console, keyed by their English text.
 	Server Words `json:"server,omitempty"`
 }
 
-// Words are texts by their names, lists of texts, and further words.
+// Words maps keys to strings, lists of strings or nested Words.
 type Words = map[string]any
 
-// English is the file with all texts that there are. pages is the JSON of Pages that the build of package web has written.
+// English returns the complete source file. pages is the JSON of Pages produced by the web build.
 func English(pages []byte, shopperSentences []string) (*File, error) {
 	f := &File{Name: "English", Forms: mails.FormsOf(mails.English), Shoppers: map[string]string{}, Mails: map[string]mails.Text{}}
 	if err := json.Unmarshal(pages, &f.Pages); err != nil {

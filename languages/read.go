@@ -17,22 +17,22 @@ import (
 )
 
 const (
-	// filesMax bounds what each page brings along: the words of all languages.
+	// filesMax limits page size, since each page includes every language.
 	filesMax = 32
-	// fileBytesMax is several times the English file, in a script of three bytes a letter.
+	// fileBytesMax is several times the English file at three bytes per character.
 	fileBytesMax = 2 << 20
 	extension    = ".json"
 )
 
-// Language is a file as it is used.
+// Language is a validated translation file.
 type Language struct {
 	Tag string // as fr or pt-BR
 	File
-	// Unfit says which texts of the file are left out, and why (LA2). Missing has the names of those that it has not.
+	// Unfit lists dropped translations with reasons (LA2). Missing lists untranslated keys.
 	Unfit, Missing []string
 }
 
-// Read reads the files of a folder that end in .json.
+// Read loads the .json files in folder.
 func Read(folder fs.FS, english *File) (Set, error) {
 	entries, err := fs.ReadDir(folder, ".")
 	if err != nil {
@@ -58,7 +58,7 @@ func Read(folder fs.FS, english *File) (Set, error) {
 	return all, nil
 }
 
-// ReadFile reads one file, whose name is the tag of its language.
+// ReadFile loads one file, named after its language tag.
 func ReadFile(folder fs.FS, name string, english *File) (*Language, error) {
 	tag, err := language.Parse(strings.TrimSuffix(strings.ToLower(name), extension))
 	if err != nil || tag == language.Und {
@@ -77,14 +77,14 @@ func ReadFile(folder fs.FS, name string, english *File) (*Language, error) {
 	if reader.More() {
 		return nil, fmt.Errorf("%s: unexpected data after the closing brace", name)
 	}
-	if l.Name == "" || l.Name == english.Name { // as it stood in the file that was copied
+	if l.Name == "" || l.Name == english.Name { // unchanged from the English template
 		l.Name = cmp.Or(display.Self.Name(tag), l.Tag)
 	}
 	l.keepWhatFits(english)
 	return l, nil
 }
 
-// textOf reads UTF-8, and what editors save with a byte order mark.
+// textOf reads a file as UTF-8, or in the encoding given by its byte order mark.
 func textOf(folder fs.FS, name string) ([]byte, error) {
 	f, err := folder.Open(name)
 	if err != nil {

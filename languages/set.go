@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/mails"
 )
 
-// Set is the languages that a shop has added. nil is none.
+// Set holds a shop's additional languages. It may be nil.
 type Set []*Language
 
 func (s Set) byTag(tag string) *Language {
@@ -20,7 +20,7 @@ func (s Set) byTag(tag string) *Language {
 	return nil
 }
 
-// Forms says how days and amounts are written in a language.
+// Forms returns a language's date and amount formats.
 func (s Set) Forms(tag string) mails.Forms {
 	l := s.byTag(tag)
 	if l == nil {
@@ -31,7 +31,7 @@ func (s Set) Forms(tag string) mails.Forms {
 	return mails.Forms{Decimal: cmp.Or(l.Forms.Decimal, ours.Decimal), Day: cmp.Or(l.Forms.Day, ours.Day), Time: cmp.Or(l.Forms.Time, ours.Time)}
 }
 
-// Mail returns the texts of a mail by their languages, ours too.
+// Mail returns an email's templates by language, including the built-in ones.
 func (s Set) Mail(kind *mails.Kind) map[string]mails.Text {
 	all := maps.Clone(kind.In)
 	for _, l := range s {

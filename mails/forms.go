@@ -10,21 +10,21 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Forms say how a language writes amounts and days.
+// Forms holds a language's amount and date formats.
 type Forms struct {
-	// Decimal stands before the cents.
+	// Decimal is the decimal separator.
 	Decimal string `json:"decimal"`
-	// Day and Time have the parts of timeParts in braces.
+	// Day and Time are patterns with placeholders such as {yyyy}.
 	Day  string `json:"day"`
 	Time string `json:"time"`
 }
 
-// timeParts are the layouts of package time, by their names in a form.
+// timeParts maps placeholders to time layouts.
 var timeParts = map[string]string{"{yyyy}": "2006", "{mm}": "01", "{m}": "1", "{month}": "January", "{dd}": "02", "{d}": "2", "{clock}": "15:04", "{zone}": "MST"}
 
 var timePart = regexp.MustCompile(`\{[^{}]*\}`)
 
-// FormsOf returns those of a language that comes with Scrip, and for others what is understood everywhere.
+// FormsOf returns a built-in language's formats, or ISO-style defaults.
 func FormsOf(language string) Forms {
 	switch language {
 	case English:
@@ -35,7 +35,7 @@ func FormsOf(language string) Forms {
 	return Forms{".", "{yyyy}-{mm}-{dd}", "{yyyy}-{mm}-{dd} {clock} {zone}"}
 }
 
-// Check says why forms cannot be used. One that is empty is not said.
+// Check validates the non-empty formats.
 func (f Forms) Check() error {
 	if f.Decimal != "" && f.Decimal != "." && f.Decimal != "," {
 		return errors.New("decimal must be a point or a comma")
@@ -53,22 +53,22 @@ func (f Forms) Check() error {
 	return nil
 }
 
-// DayOf is the day of t.
+// DayOf formats the date of t.
 func (f Forms) DayOf(t time.Time) string { return write(f.Day, t) }
 
-// TimeOf is an instant, in the zone of t.
+// TimeOf formats t in its own time zone.
 func (f Forms) TimeOf(t time.Time) string { return write(f.Time, t) }
 
 func write(form string, t time.Time) string {
 	return timePart.ReplaceAllStringFunc(form, func(part string) string { return t.Format(timeParts[part]) })
 }
 
-// Money is an amount in minor units.
+// Money formats an amount given in minor units.
 func (f Forms) Money(currency coupon.Currency, amount int64) string {
 	return strings.Replace(currency.Decimal(amount), ".", f.Decimal, 1) + " " + currency.String()
 }
 
-// Percent is one with its sign.
+// Percent formats p with a percent sign.
 func (f Forms) Percent(p coupon.Percent) string {
 	return strings.Replace(p.String(), ".", f.Decimal, 1) + " %"
 }

@@ -5,8 +5,8 @@ import (
 	"html"
 )
 
-// Page is a text for a browser, and for paper: the subject is its heading. picture is an SVG that stands below it; nil for none.
-// It has no script, and asks for nothing else.
+// Page renders t as a printable HTML page headed by its subject, with an optional SVG below. The
+// page has no scripts or external resources.
 func (t Text) Page(language string, values map[string]string, picture []byte) string {
 	below := ""
 	if picture != nil {
@@ -15,7 +15,7 @@ func (t Text) Page(language string, values map[string]string, picture []byte) st
 	return t.framed(language, values, below)
 }
 
-// Question is Page with a button below it, which says the subject and posts to the page's own address.
+// Question is like Page with a button, labeled with the subject, that posts to the page's URL.
 func (t Text) Question(language string, values map[string]string) string {
 	return t.framed(language, values, `<form method="post"><button style="font:inherit;padding:12px 24px">`+html.EscapeString(t.Fill(values).Subject)+`</button></form>`)
 }

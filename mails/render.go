@@ -7,22 +7,22 @@ import (
 	"unicode"
 )
 
-// Message is a mail as it is sent.
+// Message is a rendered email.
 type Message struct {
-	// ID is the same when a mail is sent again, so that mailboxes show it once.
+	// ID is stable across retries, so that mailboxes can deduplicate.
 	ID      string
 	To      string
 	Subject string
-	// Text and HTML say the same.
+	// Text and HTML are alternative bodies.
 	Text, HTML string
-	// Stop is the address at which one request ends such mails (RFC 8058); "" for none.
+	// Stop is the one-click unsubscribe URL (RFC 8058), if any.
 	Stop string
 }
 
-// valueBytesMax bounds what fills a field: the longest is a link.
+// valueBytesMax limits a placeholder value. Links are the longest.
 const valueBytesMax = 2 << 10
 
-// Fill puts values into the fields of a text. A field without a value is left out.
+// Fill renders t. Placeholders without a value are omitted.
 func (t Text) Fill(values map[string]string) Message {
 	body, plain := t.bodyFor(values)
 	return Message{
@@ -33,7 +33,8 @@ func (t Text) Fill(values map[string]string) Message {
 	}
 }
 
-// bodyFor is the body without the lines that say nothing, and what fills its fields.
+// bodyFor returns the body without lines whose optional values are empty, and a lookup for
+// sanitized values.
 func (t Text) bodyFor(values map[string]string) (body string, value func(name string) string) {
 	value = func(name string) string {
 		if name == fieldMessage {
@@ -50,7 +51,8 @@ func (t Text) bodyFor(values map[string]string) (body string, value func(name st
 		switch {
 		case slices.ContainsFunc(optional[:], isEmpty) && !strings.Contains(line, "{"+fieldCode+"}") && !strings.Contains(line, "{"+fieldStop+"}"):
 			dropped = true
-		case dropped && line == "\n" && (len(kept) == 0 || kept[len(kept)-1] == "\n"): // it was a paragraph
+		// a whole paragraph was dropped
+		case dropped && line == "\n" && (len(kept) == 0 || kept[len(kept)-1] == "\n"):
 		default:
 			kept, dropped = append(kept, line), false
 		}
@@ -58,7 +60,7 @@ func (t Text) bodyFor(values map[string]string) (body string, value func(name st
 	return strings.Join(kept, ""), value
 }
 
-// fill replaces fields once: what fills one is not looked at again (ML1).
+// fill substitutes placeholders in one pass, so values are never expanded (ML1).
 func fill(text string, value func(name string) string) string {
 	return field.ReplaceAllStringFunc(text, func(f string) string { return value(f[1 : len(f)-1]) })
 }
@@ -68,7 +70,7 @@ func tidy(text string) string { return strings.ReplaceAll(text, " ,", ",") }
 
 func isControl(r rune) bool { return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' }
 
-// clean makes one line of a value, without what turns the direction of the text around it.
+// clean truncates value, flattens it to one line and removes bidi controls.
 func clean(value string) string {
 	if len(value) > valueBytesMax {
 		value = value[:valueBytesMax]
@@ -84,7 +86,6 @@ func clean(value string) string {
 	}, value), "")
 }
 
-// cleanLines is clean for each line of a value.
 func cleanLines(value string) string {
 	lines := strings.Split(strings.ReplaceAll(value[:min(len(value), valueBytesMax)], "\r\n", "\n"), "\n")
 	for i := range lines {
@@ -93,26 +94,25 @@ func cleanLines(value string) string {
 	return strings.Join(lines, "\n")
 }
 
-// What every page begins and ends with.
 const (
 	pageHead = `<!doctype html><html><head><meta charset="utf-8">`
 	pageFoot = `</div></body></html>`
 )
 
-// Mail programs know few styles, and those only at the element.
+// Email clients support only basic inline styles.
 const (
 	styleBody = "margin:0;padding:24px;font:16px/1.5 system-ui,-apple-system,'Segoe UI',sans-serif;color:#1c2024;background:#ffffff"
 	styleCode = "font-size:28px;letter-spacing:4px"
 )
 
-// paragraphs are the text as HTML, with links that open, and codes that are easy to read.
+// paragraphs renders the body as HTML with clickable links and prominent codes.
 func paragraphs(body string, value func(name string) string) string {
 	var b strings.Builder
 	for _, paragraph := range strings.Split(strings.TrimSpace(body), "\n\n") {
 		if paragraph = strings.TrimSpace(paragraph); paragraph == "" {
 			continue
 		}
-		// The braces of fields are no letters that HTML escapes.
+		// HTML escaping leaves placeholder braces intact.
 		text := fill(html.EscapeString(paragraph), func(name string) string {
 			v := html.EscapeString(value(name))
 			switch {

@@ -17,36 +17,36 @@ import (
 	"golang.org/x/net/idna"
 )
 
-// How a connection to a mail server is encrypted.
+// Values of Server.TLS.
 const (
-	TLSAuto     = "auto"     // as the port says: 465 is TLS, any other STARTTLS
-	TLSStart    = "starttls" // after a plain greeting; without it nothing is sent
-	TLSFromHere = "tls"      // from the first byte
+	TLSAuto     = "auto"     // implicit TLS on port 465, otherwise STARTTLS
+	TLSStart    = "starttls" // mandatory STARTTLS
+	TLSFromHere = "tls"      // implicit TLS
 	TLSNone     = "none"
 )
 
-// answerWait is how long a mail server may take for an answer. Many look at a mail before they
-// take it over; who gives up meanwhile sends it twice.
+// answerWait is long because many servers scan a message before accepting it, and timing out then
+// would send it twice.
 const answerWait = time.Minute
 
-// SendMax is how long Send takes at most: to connect, and to hand the mail over.
+// SendMax is the maximum duration of Send, including connecting.
 const SendMax = 3 * answerWait
 
-// Server is how a mail server is reached.
+// Server holds SMTP connection settings.
 type Server struct {
 	Addr     string // host:port
 	From     string // Shop <codes@shop.example>
-	User     string // "" needs no password
+	User     string // "" disables authentication
 	Password string
 	TLS      string // TLSAuto, …
-	// Hello is the name by which we greet the server: a full one, or an address in brackets (RFC 5321, 4.1.1.1).
-	// "" is the machine's.
+	// Hello is the EHLO name: an FQDN or bracketed address (RFC 5321, 4.1.1.1). It defaults to the
+	// host name.
 	Hello string
-	// Authorities have signed the server's certificate; nil are those of the machine.
+	// Authorities supplies the trusted CAs. nil means the system's.
 	Authorities *tls.Config
 }
 
-// SMTP sends mails through a mail server.
+// SMTP sends email through an SMTP server.
 type SMTP struct {
 	server Server
 	host   string
@@ -54,7 +54,7 @@ type SMTP struct {
 	from   mail.Address
 }
 
-// NewSMTP checks the settings. It connects to nothing.
+// NewSMTP validates the settings without connecting.
 func NewSMTP(s Server) (*SMTP, error) {
 	host, portText, err := net.SplitHostPort(s.Addr)
 	port, errPort := strconv.Atoi(portText)
@@ -86,10 +86,10 @@ func NewSMTP(s Server) (*SMTP, error) {
 	return &SMTP{server: s, host: host, port: port, from: *from}, nil
 }
 
-// Name is the name that mails come from, or "".
+// Name returns the sender's display name, or "".
 func (s *SMTP) Name() string { return s.from.Name }
 
-// Send hands a mail over (ML2). If ctx ends it is unknown whether the mail was taken.
+// Send submits m to the server (ML2). If ctx is done first, the outcome is unknown.
 func (s *SMTP) Send(ctx context.Context, m *Message) error {
 	msg, err := s.compose(m)
 	if err != nil {
@@ -99,14 +99,14 @@ func (s *SMTP) Send(ctx context.Context, m *Message) error {
 	if err != nil {
 		return err
 	}
-	sent := make(chan error, 1) // the library stops by its own deadlines, and not when ctx ends
+	sent := make(chan error, 1) // the library obeys its own deadlines, not ctx
 	go func() { sent <- deliver(ctx, client, msg, m.To) }()
 	select {
 	case err = <-sent:
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	if err == nil || msg.IsDelivered() { // what was said behind the mail changes nothing
+	if err == nil || msg.IsDelivered() { // errors after acceptance do not matter
 		return nil
 	}
 	var failed *gomail.SendError
@@ -142,8 +142,8 @@ func rejectsRecipient(failed *gomail.SendError) bool {
 	return false
 }
 
-// deliver sends a mail over a connection of its own. What stands before the @ has no form in ASCII: a server that
-// does not say that it reads other letters there gets no such address (RFC 6531, 3.2), and might read another one.
+// deliver sends msg over a new connection. A non-ASCII local part requires SMTPUTF8 (RFC 6531,
+// 3.2); other servers might misread the address.
 func deliver(ctx context.Context, client *gomail.Client, msg *gomail.Msg, to string) error {
 	conn, err := client.DialToSMTPClientWithContext(ctx)
 	if err != nil {
@@ -175,7 +175,7 @@ func (s *SMTP) compose(m *Message) (*gomail.Msg, error) {
 	_, domain, _ := strings.Cut(s.from.Address, "@")
 	msg.SetMessageIDWithValue(m.ID + "@" + domain)
 	msg.SetDate()
-	msg.SetGenHeader("Auto-Submitted", "auto-generated") // holiday notes do not answer (RFC 3834)
+	msg.SetGenHeader("Auto-Submitted", "auto-generated") // suppress auto-replies (RFC 3834)
 	if m.Stop != "" {
 		msg.SetGenHeaderPreformatted(gomail.HeaderListUnsubscribe, "<"+clean(m.Stop)+">")
 		msg.SetGenHeader(gomail.HeaderListUnsubscribePost, "List-Unsubscribe=One-Click")
@@ -186,7 +186,7 @@ func (s *SMTP) compose(m *Message) (*gomail.Msg, error) {
 	return msg, nil
 }
 
-// asciiDomain writes the domain of an address as every mail server reads it: xn--bcher-kva.example for bücher.example.
+// asciiDomain converts the address's domain to Punycode.
 func asciiDomain(address string) (string, error) {
 	at := strings.LastIndexByte(address, '@') + 1
 	domain, err := asciiHost(address[at:])
@@ -224,7 +224,7 @@ func (s *SMTP) client() (*gomail.Client, error) {
 	}
 	if s.server.User != "" {
 		how := gomail.WithSMTPAuth(gomail.SMTPAuthAutoDiscover)
-		if s.server.TLS == TLSNone { // on this machine: see NewSMTP. The library itself would never show a password so
+		if s.server.TLS == TLSNone { // loopback only (see NewSMTP); auto-discovery would not send a cleartext password
 			how = gomail.WithOpportunisticSMTPAuth(gomail.SMTPAuthSCRAMSHA256, gomail.SMTPAuthSCRAMSHA1, gomail.SMTPAuthCramMD5, gomail.SMTPAuthPlainNoEnc, gomail.SMTPAuthLoginNoEnc)
 		}
 		options = append(options, how, gomail.WithUsername(s.server.User), gomail.WithPassword(s.server.Password))
@@ -232,12 +232,12 @@ func (s *SMTP) client() (*gomail.Client, error) {
 	return gomail.NewClient(s.host, options...)
 }
 
-// refusedError is that of a mail which the server will never take.
+// refusedError marks a permanent delivery failure.
 type refusedError struct{ error }
 
 func (e *refusedError) Unwrap() error { return e.error }
 
-// Refused reports that it is of no use to send a mail again.
+// Refused reports whether err is permanent, so retrying is pointless.
 func Refused(err error) bool {
 	var refused *refusedError
 	return errors.As(err, &refused)

@@ -8,83 +8,83 @@ import (
 	"unicode/utf8"
 )
 
-// Text is what a mail says. Fields stand in braces: {link}. An empty line begins a paragraph.
+// Text is an email template with placeholders such as {link}. Blank lines separate paragraphs.
 type Text struct {
 	Subject string `json:"subject"`
 	Body    string `json:"body"`
 }
 
-// Names of mails.
+// Template names.
 const (
-	// Invitation goes to somebody who is to join the team.
+	// Invitation invites a new team member.
 	Invitation = "invitation"
-	// Reset goes to a member of the team who has asked for another password.
+	// Reset carries a password reset link.
 	Reset = "reset"
-	// SignInCode goes to a customer who has asked to be let in.
+	// SignInCode carries a customer's sign-in code.
 	SignInCode = "sign_in_code"
-	// WebhookEnded goes to owners and admins when a webhook was switched off.
+	// WebhookEnded notifies owners and admins that a webhook was disabled.
 	WebhookEnded = "webhook_ended"
-	// WebhookRefused goes to them when events of a webhook were given up, or too many wait.
+	// WebhookRefused notifies them of dropped webhook events or a large backlog.
 	WebhookRefused = "webhook_refused"
-	// SourceStopped goes to them when commands wait in a queue until somebody does something.
+	// SourceStopped notifies them that a command queue needs intervention.
 	SourceStopped = "source_stopped"
 	// SinkFailing notifies owners and admins that a queue or database is not receiving events.
 	SinkFailing = "sink_failing"
-	// RequestWaits goes to who can decide a request, and RequestAnswered to who has asked.
+	// RequestWaits notifies approvers, and RequestAnswered the requester.
 	RequestWaits    = "request_waits"
 	RequestAnswered = "request_answered"
-	// GiftCard goes to whom somebody has bought a gift card for.
+	// GiftCard delivers a purchased gift card to its recipient.
 	GiftCard = "gift_card"
-	// GiftCardPage is no mail: it is such a card as a page to print.
+	// GiftCardPage is the printable page for a gift card.
 	GiftCardPage = "gift_card_page"
-	// StopPage and StoppedPage are pages, too: where a customer ends the mails of automations, which have the names of their
-	// kinds in package wire.
+	// StopPage and StoppedPage are the unsubscribe pages for automation emails, whose templates are
+	// named after the automation kinds in package wire.
 	StopPage    = "stop_page"
 	StoppedPage = "stopped_page"
 )
 
-// Kind is a mail that the server sends.
+// Kind describes a type of email.
 type Kind struct {
 	Name string
-	// Fields may stand in its text. Of a mail that strangers can cause none is theirs to choose:
-	// else they would have the shop send their words to anybody.
+	// Fields lists the allowed placeholders. If anonymous users can trigger the email, none may be
+	// under their control, or they could send arbitrary text through the shop.
 	Fields []string
-	// Need is the field without which the mail is of no use.
+	// Need is the required placeholder.
 	Need string
-	// In has its text by language.
+	// In maps languages to templates.
 	In map[string]Text
 }
 
-// Fields that the engine fills in for every mail that has them.
+// Placeholders that the engine fills in automatically.
 const (
 	Shop    = "shop"    // the shop's name
-	Until   = "until"   // when the mail is of no use any more
-	Minutes = "minutes" // how long that is
+	Until   = "until"   // expiration time
+	Minutes = "minutes" // minutes until expiration
 )
 
-// Fields that look like what they are.
+// Placeholders with special rendering.
 const (
 	fieldLink = "link"
 	fieldCode = "code"
-	// fieldStop is the link that ends such mails. A mail that has it says so in its head, too.
+	// fieldStop is the unsubscribe link. It also sets List-Unsubscribe.
 	fieldStop = "stop"
-	// fieldMessage keeps its lines, and is shown as somebody else's words.
+	// fieldMessage keeps its line breaks and is styled as a quotation.
 	fieldMessage = "message"
 )
 
-// optional are fields without which a line says nothing: it is left out.
+// optional lists placeholders whose line is dropped if they are empty.
 var optional = [...]string{"from", fieldMessage, "ends", "worth", "about"}
 
-// Bounds of a text that a project has of its own.
+// Limits on custom templates.
 const (
 	SubjectCharsMax = 200
 	BodyBytesMax    = 8 << 10
 )
 
-// English is the language of whoever asks for none that there is.
+// English is the fallback language.
 const English = "en"
 
-// accessKinds let somebody in, or tell the team what has failed.
+// accessKinds holds sign-in emails and failure alerts.
 var accessKinds = [...]Kind{
 	{Name: Invitation, Fields: []string{Shop, "name", "inviter", fieldLink, Until}, Need: fieldLink, In: map[string]Text{
 		English: {"Your access to {shop}", "Hello {name},\n\n{inviter} has invited you to join the {shop} team. Use this link to set your password:\n\n{link}\n\nThe link can be used once and is valid until {until}.\n\nIf you were not expecting this invitation, you can ignore this email.\n"},
@@ -116,12 +116,12 @@ var accessKinds = [...]Kind{
 	}},
 }
 
-// Kinds returns all mails, in the order in which people see them.
+// Kinds returns all email types in display order.
 func Kinds() []Kind {
 	return slices.Concat(accessKinds[:], requestKinds[:], customerKinds[:], automationKinds[:])
 }
 
-// Find returns a mail by its name.
+// Find returns the email type with the given name.
 func Find(name string) (*Kind, error) {
 	kinds := Kinds()
 	names := make([]string, 0, len(kinds))
@@ -134,10 +134,9 @@ func Find(name string) (*Kind, error) {
 	return nil, fmt.Errorf("%q is not an email template; valid names: %s", name, strings.Join(names, ", "))
 }
 
-// field is a name in braces.
 var field = regexp.MustCompile(`\{([a-z_]+)\}`)
 
-// Check returns the part of a text that cannot be sent, and why.
+// Check validates a template. On error it also returns "subject" or "body".
 func (k *Kind) Check(t Text) (part string, err error) {
 	subject := utf8.RuneCountInString(t.Subject)
 	switch {

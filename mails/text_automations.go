@@ -2,7 +2,7 @@ package mails
 
 import "github.com/scrip-engine/scrip/wire"
 
-// How the mails end that go to customers by themselves, and those of them that give a code.
+// Shared endings of automation emails.
 const (
 	stopEnglish  = "\n\nUnsubscribe from these {shop} emails: {stop}\n"
 	stopGerman   = "\n\nDiese E-Mails von {shop} abbestellen: {stop}\n"
@@ -10,7 +10,6 @@ const (
 	givenGerman  = "\n\n{code}\n\nEr ist {worth} wert.\nEr gilt bis {ends}." + stopGerman
 )
 
-// automationKinds go out by themselves.
 var automationKinds = [...]Kind{
 	{Name: wire.AutomationBirthday, Fields: []string{Shop, "name", fieldCode, "worth", "ends", fieldStop}, Need: fieldCode, In: map[string]Text{
 		English: {"Happy birthday from {shop}", "Hello {name},\n\nHappy birthday! This code is our gift to you:" + givenEnglish},

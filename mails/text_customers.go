@@ -1,6 +1,6 @@
 package mails
 
-// customerKinds are gift cards that were bought.
+// customerKinds holds the gift card templates.
 var customerKinds = [...]Kind{
 	{Name: GiftCard, Fields: []string{Shop, "name", "from", fieldMessage, "amount", fieldCode, "ends", fieldLink}, Need: fieldCode, In: map[string]Text{
 		English: {"Your gift card from {shop}", "Hello {name},\n\nYou have received a gift card for {shop}, worth {amount}.\nIt is from {from}.\n\n{message}\n\nEnter this code at checkout:\n\n{code}\n\nIt is valid until {ends}.\n\nPrint your card: {link}\n"},

@@ -1,6 +1,6 @@
 package mails
 
-// requestKinds go between the two people of a request.
+// requestKinds holds the approval emails.
 var requestKinds = [...]Kind{
 	{Name: RequestWaits, Fields: []string{Shop, "who", "about", fieldLink}, Need: fieldLink, In: map[string]Text{
 		English: {"{shop}: approval requested", "Hello,\n\n{who} has requested your approval.\n\nRegarding: {about}\n\nReview the request: {link}\n"},

@@ -2,13 +2,13 @@
 // generators.
 package monitoring
 
-import _ "embed" // for the two files
+import _ "embed" // for go:embed
 
 var (
-	// Alerts are rules for Prometheus.
+	// Alerts holds the Prometheus alerting rules.
 	//go:embed alerts.yaml
 	Alerts []byte
-	// Dashboard is for Grafana.
+	// Dashboard holds the Grafana dashboard.
 	//go:embed dashboard.json
 	Dashboard []byte
 )

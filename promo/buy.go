@@ -7,20 +7,17 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Buy is what an order must have for a discount to apply: buy three, get one.
-// Free units do not count, whatever made them free. An order that has
-// less is refused with OrderRules.
+// Buy is a discount's purchase requirement, as in "buy three, get one". Free units never count. An
+// order that falls short is declined with OrderRules.
 type Buy struct {
-	Of       []Target // what counts; none: every product
+	Of       []Target // qualifying products; empty means all
 	Quantity int64    // units that must be paid for; 0: no condition
 
-	// Repeat is how often free units are due at most, or the units of
-	// AggregatedQuantityLimit: once for every Quantity units. 0 without a
-	// condition, and 1 for whatever counts no units.
+	// Repeat caps how often the free units or AggregatedQuantityLimit are granted, once per
+	// Quantity units. It is 0 without a requirement, and 1 for discounts that do not count units.
 	Repeat int64
 }
 
-// validateBuy checks the condition.
 func (d *Discount) validateBuy() error {
 	b := &d.Buy
 	switch {
@@ -38,18 +35,18 @@ func (d *Discount) validateBuy() error {
 	return validateTargets("discount.buy.of", b.Of)
 }
 
-// mustBuy says whether units of a line are among those that must be bought.
+// mustBuy reports whether a line counts toward the purchase requirement.
 func (d *Discount) mustBuy(it *Item) bool {
 	return d.Buy.Quantity > 0 && anyMatches(d.Buy.Of, it) && !(d.OfGoods && len(d.Buy.Of) == 0 && it.role() != RoleGoods)
 }
 
-// isBought says whether the order has what must be bought.
+// isBought reports whether the order meets the purchase requirement.
 func (d *Discount) isBought(o *Order, r *Result) bool {
 	times, _ := d.due(o, r, nil)
 	return times > 0
 }
 
-// unitsLimit is how many units are discounted at most in this order; 0 for all.
+// unitsLimit returns the maximum discounted units for this order, or 0 for no limit.
 func (d *Discount) unitsLimit(o *Order, r *Result) int64 {
 	if d.Buy.Repeat <= 1 {
 		return d.AggregatedQuantityLimit
@@ -61,20 +58,19 @@ func (d *Discount) unitsLimit(o *Order, r *Result) int64 {
 	return coupon.AmountMax
 }
 
-// due says how often units are free, and how many of the units that count as
-// bought may be among them. A unit is bought or free, never both. So with "buy
-// two, get one" and ADD_MISSING_ITEMS
+// due returns how many rounds of free units the order earns, and how many qualifying units can be
+// made free. A unit is purchased or free, never both. For "buy two, get one" with
+// ADD_MISSING_ITEMS:
 //
 //	2 in the cart: one is added    5 in the cart: one is free, one is added
 //	3 in the cart: one is free     6 in the cart: two are free
 //
-// and with ADD_NEW_ITEMS, which frees nothing of the cart, 6 in the cart bring 3.
+// ADD_NEW_ITEMS frees nothing in the cart, so 6 units add 3.
 //
-// The t-th round is due when, after the free units of the t−1 rounds before it,
-// t×Quantity units are still there to be bought. Free units are taken from lines
-// that do not count first. With `only` units of lines that count and cannot be
-// free, `both` of lines that can, `other` that are free and do not count, and
-// `free` units a round that the cart may give, that is
+// Round t is earned if t×Quantity qualifying units remain after the first t−1 rounds, which take
+// free units from non-qualifying lines first. Let `only` count units that qualify but cannot be
+// free, `both` those that qualify and can, `other` those that can but do not qualify, and `free`
+// the units taken from the cart per round. Then:
 //
 //	t×Quantity ≤ only, or
 //	t×Quantity ≤ only+both and t×Quantity + (t−1)×free − other ≤ only+both
@@ -108,7 +104,7 @@ func (d *Discount) due(o *Order, r *Result, units []FreeUnits) (times, spare int
 	return times, bought - times*b.Quantity
 }
 
-// mayFree says whether units of a line may be made free.
+// mayFree reports whether a line's units can be made free.
 func mayFree(units []FreeUnits, it *Item) bool {
 	for i := range units {
 		if units[i].Effect == AddMissingItems && units[i].matches(it) {
@@ -118,12 +114,11 @@ func mayFree(units []FreeUnits, it *Item) bool {
 	return false
 }
 
-// sumUnits adds counts and stops at the largest number that an order may have: a
-// cart of that many is nobody's, and its free units need not be exact.
+// sumUnits adds counts, saturating at coupon.AmountMax. No real cart is that large, so the result
+// need not be exact there.
 func sumUnits(a, b int64) int64 { return min(a+b, coupon.AmountMax) }
 
-// Demand says in words what an order must have for the discount to apply, for the
-// details of a refusal with OrderRules.
+// Demand describes the discount's requirements, for the details of an OrderRules decline.
 func (d *Discount) Demand() string {
 	var needs []string
 	if d.Buy.Quantity > 0 {

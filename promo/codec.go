@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A stored discount. All numbers are unsigned LEB128 in their shortest form, all
-// strings a length and that many bytes. Format 1:
+// Discount encoding. Numbers are minimal unsigned LEB128, and strings are length-prefixed. Format
+// 1:
 //
 //	version u8 = 1, kind u8, effect u8
 //	Amount:  amount_off
@@ -17,10 +17,9 @@ import (
 //	Unit:    unit_off, unit_type, flags u8, [product], [sku]
 //	         a reference is id, source_id, name, [price]
 //
-// Format 2 (codec_2.go) says what format 1 has no room for, and format 3 what a discount
-// of several currencies has, and nothing else: one discount has one encoding, so that
-// digests of two replicas agree (M6). Formats 4 to 6 repeat these layouts for evaluation 2, and
-// 7 to 9 for evaluation 3. All of them remain readable.
+// Format 2 (codec_2.go) adds optional fields, and format 3 currencies. The smallest sufficient
+// format is mandatory, so each discount has one encoding and replica digests agree (M6). Formats 4
+// to 6 repeat these layouts for evaluation 2, and 7 to 9 for evaluation 3. All remain readable.
 const (
 	codecVersion      = 1
 	codecVersionMore  = 2
@@ -28,7 +27,7 @@ const (
 	codecLayouts      = 3 // formats per evaluation
 )
 
-// The flags of Unit say which references follow and which of them has a price.
+// Unit flags mark which references follow and which have a price.
 const (
 	flagProduct = 1 << iota
 	flagProductPrice
@@ -37,8 +36,8 @@ const (
 	flagsKnown = 1<<iota - 1
 )
 
-// AppendDiscount appends the stored form of d to dst, at most DiscountBytesMax
-// bytes. The discount has passed Validate.
+// AppendDiscount appends the encoding of d, at most DiscountBytesMax bytes, to dst. d must have
+// passed Validate.
 func AppendDiscount(dst []byte, d *Discount) []byte {
 	dst = append(dst, d.format(), byte(d.Kind), byte(d.Effect))
 	switch d.version() {
@@ -55,7 +54,6 @@ func (d *Discount) format() uint8 {
 	return d.version() + (d.evaluation()-1)*codecLayouts
 }
 
-// appendValue appends what the discount takes off.
 func appendValue(dst []byte, d *Discount) []byte {
 	switch d.Kind {
 	case Amount:
@@ -77,7 +75,7 @@ func appendUnits(dst []byte, u *FreeUnits) []byte {
 	return appendRef(appendRef(dst, &u.Product), &u.SKU)
 }
 
-// refFlags gives the two flags of a reference, as if it were the product.
+// refFlags returns a reference's two flags in the product's bit positions.
 func refFlags(f *Ref) byte {
 	switch {
 	case f.Empty():
@@ -105,9 +103,9 @@ func appendText(dst []byte, text string) []byte {
 	return append(binary.AppendUvarint(dst, uint64(len(text))), text...)
 }
 
-// DecodeDiscount reads the discount that src starts with and gives what follows
-// it. It accepts only what AppendDiscount writes: the error wraps ErrCorrupt or
-// ErrVersion. It keeps nothing of src.
+// DecodeDiscount decodes the discount at the start of src and returns the remaining bytes. It
+// accepts only the output of AppendDiscount; errors wrap ErrCorrupt or ErrVersion. The discount
+// does not alias src.
 func DecodeDiscount(src []byte) (d Discount, rest []byte, err error) {
 	r := newReader(src)
 	version := r.U8()
@@ -135,7 +133,7 @@ func DecodeDiscount(src []byte) (d Discount, rest []byte, err error) {
 	if err := r.err(); err != nil {
 		return Discount{}, nil, err
 	}
-	if err := d.validate(); err != nil { // that of a redemption may be longer, see forOrder
+	if err := d.validate(); err != nil { // no size limit: see forOrder
 		return Discount{}, nil, fmt.Errorf("%w: %w", ErrCorrupt, err)
 	}
 	return d, r.Rest(), nil
@@ -166,9 +164,8 @@ func (r *reader) units() (u FreeUnits) {
 	return u
 }
 
-// ref reads a reference with the flags as if it were the product. A reference
-// that is flagged and empty is refused, as is a price without a reference: each
-// would be a second encoding of the same discount.
+// ref reads a reference, with flags in the product's bit positions. It rejects a flagged empty
+// reference or a price without one as non-canonical.
 func (r *reader) ref(f *Ref, flags byte) {
 	if flags&flagProduct != 0 {
 		f.ID, f.SourceID, f.Name = r.text(), r.text(), r.text()

@@ -1,17 +1,16 @@
 package promo
 
-// Format 2 of a stored discount: what format 1 has, and then what it has no room
-// for. In place of one product, ADD_MANY_ITEMS has a count and for each product
-// its effect before the same fields.
+// Format 2 extends format 1. ADD_MANY_ITEMS stores a count and, per product, its effect followed by
+// the Unit fields.
 //
 //	version u8 = 2, kind u8, effect u8, as format 1
-//	flags u8, then of each that is set:
-//	1 aggregated_amount_limit
-//	2 aggregated_quantity_limit
-//	4 applicable_to: count, and for each its sort u8 (0 product, 1 SKU, 2 collection), id, source_id
-//	8 buy: quantity, repeat, and what counts like applicable_to
-//	16 lines that are no goods: count, and for each its place and its role u8
-//	32 scopes of validation rules: codec_scope.go
+//	flags u8, then for each set flag:
+//	1  aggregated_amount_limit
+//	2  aggregated_quantity_limit
+//	4  applicable_to: count, then type u8 (0 product, 1 SKU, 2 collection), id, source_id
+//	8  buy: quantity, repeat, targets as in applicable_to
+//	16 non-merchandise lines: count, then index, role u8
+//	32 validation rule scopes: see codec_scope.go
 const (
 	flagAmountLimit = 1 << iota
 	flagQuantityLimit
@@ -22,10 +21,10 @@ const (
 	flagsMore = 1<<iota - 1
 )
 
-// Format 3 has the same with its own version, and then currency, a count, and for each of the other
-// currencies its number, amount_off, fixed_amount, amount_limit and aggregated_amount_limit.
+// Format 3 extends format 2 with the currency, a count and, per additional currency, its number,
+// amount_off, fixed_amount, amount_limit and aggregated_amount_limit.
 
-// version is the format that has room for the discount, and no more than that.
+// version returns the smallest layout that can represent d.
 func (d *Discount) version() uint8 {
 	switch {
 	case d.Currency != 0:

@@ -2,12 +2,12 @@ package promo
 
 import "fmt"
 
-// A stored refund, format 1, with the numbers of a stored discount:
+// Refund encoding, format 1. Numbers are encoded as in discounts:
 //
-//	version u8 = 1, flags u8: 1 what no line names came back
-//	units, lines, steps: each a count and so many numbers
+//	version u8 = 1, flags u8 (1: the unitemized amount was refunded)
+//	units, lines, steps: each a count followed by that many numbers
 //
-// Of a sale it is the sum of all refunds so far: the next one needs no other.
+// A sale stores the sum of its refunds, which is all the next refund needs.
 const refundVersion = 1
 
 // AppendRefund appends the stored form of a refund to dst.
@@ -22,8 +22,8 @@ func AppendRefund(dst []byte, f *Refund) []byte {
 	return dst
 }
 
-// DecodeRefund reads the refund that src starts with and gives what follows it. The
-// error wraps ErrCorrupt or ErrVersion. It keeps nothing of src.
+// DecodeRefund decodes the refund at the start of src and returns the remaining bytes. Errors wrap
+// ErrCorrupt or ErrVersion. The refund does not alias src.
 func DecodeRefund(src []byte) (f Refund, rest []byte, err error) {
 	r := newReader(src)
 	if version := r.U8(); r.Ok() && version != refundVersion {

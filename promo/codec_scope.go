@@ -1,9 +1,9 @@
 package promo
 
-// The scopes of a stored discount: a count, and for each
+// Scope encoding: a count, then per scope:
 //
-//	others u8, what is excluded as applicable_to is stored,
-//	a count of selections, and for each its order u8, its units of a line, its units, and what it is of
+//	others u8, excluded targets as in applicable_to,
+//	selection count, then per selection: order u8, line units, units, targets
 
 func appendScopes(dst []byte, scopes []Scope) []byte {
 	dst = appendNumber(dst, int64(len(scopes)))

@@ -2,17 +2,16 @@ package promo
 
 import "fmt"
 
-// A stored step, format 1, with the numbers and texts of a stored discount:
+// Step encoding, format 1. Numbers and strings are encoded as in discounts:
 //
-//	version u8 = 1, flags u8: 1 a discount follows; without it the step is a gift card's
-//	[discount as AppendDiscount writes it]
+//	version u8 = 1, flags u8 (1: a discount follows; otherwise a gift card)
+//	[discount, as written by AppendDiscount]
 //	base, order, items, gift maximum
-//	lines: count, and what falls on each
-//	units: count, and for each line, free, added, cost, new u8; of a new line
-//	       product id, SKU id, source id, price
+//	lines: count, then each line's share
+//	units: count, then line, free, added, cost, new u8;
+//	       a new line adds product id, SKU id, source id, price
 //
-// It holds the discount as it was redeemed: campaigns change, and a return must
-// not be computed from what a code gives today.
+// The discount is stored as redeemed, so campaign changes cannot affect a return.
 const stepVersion = 1
 
 // AppendStep appends the stored form of a step of Stack.Steps to dst.
@@ -42,8 +41,8 @@ func AppendStep(dst []byte, s *Step) []byte {
 	return dst
 }
 
-// DecodeStep reads the step that src starts with and gives what follows it. The
-// error wraps ErrCorrupt or ErrVersion. It keeps nothing of src.
+// DecodeStep decodes the step at the start of src and returns the remaining bytes. Errors wrap
+// ErrCorrupt or ErrVersion. The step does not alias src.
 func DecodeStep(src []byte) (s Step, rest []byte, err error) {
 	r := newReader(src)
 	if version := r.U8(); r.Ok() && version != stepVersion {

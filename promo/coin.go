@@ -2,21 +2,21 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// A forint has a hundred fillér on paper, and nobody can pay them. Where an order is in whole coins, a discount OfGoods
-// takes whole coins off, and whole coins go back for goods:
+// Cash rounding. Some currencies, such as the forint, have a minor unit that cannot be paid. If an
+// order is in whole coins, OfGoods discounts and refunds are too:
 //
-//	20 % off 7999 Ft are 1600 Ft, not 1599.80
+//	20 % off 7999 Ft is 1600 Ft, not 1599.80
 //
-// An order that has parts of a coin itself is computed to the minor unit, like those in other currencies.
+// Other orders are computed to the minor unit.
 
-// startCoins has a discount take whole coins off, where the order has them.
+// startCoins enables cash rounding for a discount if the total is in whole coins.
 func (r *Result) startCoins(d *Discount, o *Order) {
 	if d.OfGoods && o.Coin > 1 && r.TotalAmount%o.Coin == 0 {
 		r.coin = o.Coin
 	}
 }
 
-// percent is a part of base, rounded half up.
+// percent returns a percentage of base, rounded half up.
 func (r *Result) percent(part coupon.Percent, base int64) int64 {
 	if r.coin > 1 && base%r.coin == 0 {
 		return part.Of(base/r.coin) * r.coin
@@ -24,15 +24,15 @@ func (r *Result) percent(part coupon.Percent, base int64) int64 {
 	return part.Of(base)
 }
 
-// startCard has the share of each line in what a card pays be whole, too. In a stack of an older project it may
-// have parts of a coin.
+// startCard enables cash rounding for the line shares of a card payment. Stacks of older projects
+// do not round them.
 func (r *Result) startCard(o *Order) {
 	if o != nil && o.CardsInCoins && o.Coin > 1 && r.TotalAmount%o.Coin == 0 {
 		r.coin = o.Coin
 	}
 }
 
-// coinToSplit is in what split shares: in coins where every part costs whole ones.
+// coinToSplit returns the allocation unit: a coin if all amounts allow it, else 1.
 func (r *Result) coinToSplit(whole int64) int64 {
 	if r.coin <= 1 || whole%r.coin != 0 {
 		return 1
@@ -48,7 +48,7 @@ func (r *Result) coinToSplit(whole int64) int64 {
 	return r.coin
 }
 
-// coin is the smallest amount that goes back; 1 for any.
+// coin returns the rounding unit for refunds.
 func (s *Sale) coin() int64 {
 	if s.Order == nil || s.Order.Coin <= 1 {
 		return 1
@@ -61,11 +61,12 @@ func (s *Sale) coin() int64 {
 	return s.Order.Coin
 }
 
-// shares is for amounts that add up to whole coins, and of which each shall be whole, whatever its part is.
+// shares returns a scratch Result that allocates whole coins regardless of the weights.
 func (s *Sale) shares() Result { return Result{coin: s.coin(), rounds: true} }
 
-// keepCoins has the customer and each card get whole coins back, if they have paid whole ones. What is kept makes up for it.
-// Together they pay for it what it costs, so that equal goods are worth the same at each return.
+// keepCoins adjusts the retained amounts so that the customer and each card, if they paid whole
+// coins, are refunded whole coins. The retained total is preserved, so equal items get equal
+// refunds across returns.
 func (s *Sale) keepCoins(paid []int64, kept *due) {
 	coin := s.coin()
 	if coin <= 1 {
@@ -92,7 +93,7 @@ func (s *Sale) keepCoins(paid []int64, kept *due) {
 	s.spread(money, kept.lines)
 }
 
-// wholeCoins rounds what is kept of what is left.
+// wholeCoins rounds the retained part of left, if left is in whole coins.
 func wholeCoins(coin, kept, left int64) int64 {
 	if left%coin != 0 || kept > left {
 		return kept

@@ -8,18 +8,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Money is what a discount is in one currency. Only the amounts of its type are set.
+// Money holds a discount's amounts in one currency. Only those of its kind are set.
 type Money struct {
 	Currency coupon.Currency
 
 	AmountOff, FixedAmount, AmountLimit, AggregatedAmountLimit int64
 }
 
-// currenciesMax bounds Discount.Amounts: a shop sells in fewer currencies.
 const currenciesMax = 16
 
-// In returns the discount as it is for an order in a currency. home is the project's, in which
-// amounts are that name none. False: it has no amount in that currency.
+// In returns the discount for an order's currency, or false if it has no amounts in it. Amounts
+// without a currency are in home, the project's currency.
 func (d *Discount) In(order, home coupon.Currency) (*Discount, bool) {
 	switch {
 	case d.Currency == coupon.NoCurrency:
@@ -35,17 +34,17 @@ func (d *Discount) In(order, home coupon.Currency) (*Discount, bool) {
 	return nil, false
 }
 
-// HasMoney reports a discount that says an amount of money, or gives something that has a price.
+// HasMoney reports whether d has an amount or grants a priced item.
 func (d *Discount) HasMoney() bool {
 	return d.Kind != Percent || d.AmountLimit != 0 || d.AggregatedAmountLimit != 0
 }
 
-// freesShipping reports a code that makes free what the order has for shipping, in whatever currency that is.
+// freesShipping reports whether d waives the order's shipping, which works in any currency.
 func (d *Discount) freesShipping() bool {
 	return d.Kind == Unit && d.Effect == AddMissingItems && isShipping(d.UnitType)
 }
 
-// Currencies are those that the discount has amounts in; none where it names none.
+// Currencies returns the discount's explicit currencies, comma-separated.
 func (d *Discount) Currencies() string {
 	if d.Currency == coupon.NoCurrency {
 		return ""
@@ -61,8 +60,8 @@ func (d *Discount) money() Money {
 	return Money{d.Currency, d.AmountOff, d.FixedAmount, d.AmountLimit, d.AggregatedAmountLimit}
 }
 
-// with is the discount with those amounts, and no word of their currency: so a record has it, whose
-// order says it.
+// with returns a copy of d with m's amounts and no currency. Records use this form, since the order
+// has the currency.
 func (d *Discount) with(m Money) *Discount {
 	one := *d
 	one.Currency, one.Amounts = coupon.NoCurrency, nil
@@ -70,8 +69,7 @@ func (d *Discount) with(m Money) *Discount {
 	return &one
 }
 
-// validateMoney refuses a currency that says nothing, and amounts that are not those of the discount
-// in other currencies.
+// validateMoney checks Currency and that Amounts matches the discount's shape.
 func (d *Discount) validateMoney() error {
 	switch {
 	case d.Currency == coupon.NoCurrency && len(d.Amounts) == 0:
@@ -128,7 +126,7 @@ func (d *Discount) readMoney(w *wire.Discount) error {
 	return nil
 }
 
-// showMoney is the other direction of readMoney.
+// showMoney is the inverse of readMoney.
 func (d *Discount) showMoney(out *wire.Discount) {
 	out.Currency = d.Currency.String()
 	for i := range d.Amounts {
@@ -144,7 +142,7 @@ func (d *Discount) showMoney(out *wire.Discount) {
 	}
 }
 
-// appendMoney appends what format 3 has behind format 2.
+// appendMoney appends the fields that format 3 adds.
 func appendMoney(dst []byte, d *Discount) []byte {
 	dst = appendNumber(appendNumber(dst, int64(d.Currency)), int64(len(d.Amounts)))
 	for i := range d.Amounts {

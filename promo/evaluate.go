@@ -2,14 +2,12 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Evaluate writes into r what the discount does to the order, and gives OK or
-// the first refusal that applies: MissingOrder, InvalidAmount, MissingAmount,
-// CurrencyMismatch, OrderRules. A nil order is no order. After a refusal r is
-// empty.
+// Evaluate applies the discount to o, which may be nil, and writes the result to r. It returns OK
+// or the first of MissingOrder, InvalidAmount, MissingAmount, CurrencyMismatch and OrderRules.
+// After a decline r is empty.
 //
-// The discount has passed Validate. Evaluate reads d and o and writes r, so it
-// may run in parallel as long as each goroutine has a Result of its own; it
-// allocates nothing when r has been used for an order of this size before.
+// d must have passed Validate. Concurrent calls are safe with separate Results. Evaluate does not
+// allocate once r has held an order of this size.
 func (d *Discount) Evaluate(o *Order, r *Result) coupon.Outcome {
 	r.reset()
 	if o == nil {
@@ -28,9 +26,8 @@ func (d *Discount) Evaluate(o *Order, r *Result) coupon.Outcome {
 	return refusal
 }
 
-// apply takes the discount off what is left in r, which has the order and what
-// was taken off before. After a refusal r is in disorder, and the caller's to
-// mend.
+// apply applies the discount to the remaining amounts in r. After a decline the caller must restore
+// r.
 func (d *Discount) apply(o *Order, r *Result) coupon.Outcome {
 	r.startCoins(d, o)
 	refusal := d.takeOff(o, r)
@@ -54,8 +51,8 @@ func (d *Discount) takeOff(o *Order, r *Result) coupon.Outcome {
 	return coupon.OK
 }
 
-// off gives what the discount takes off base, 0 ≤ off ≤ base (M1). The order
-// is fixed for ever: round half up, then cap, then clamp (M4).
+// off returns the discount on base, in [0, base] (M1). The sequence must never change: round half
+// up, cap, clamp (M4).
 func (d *Discount) off(r *Result, base int64) int64 {
 	var off int64
 	switch d.Kind {

@@ -12,27 +12,25 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Filter says which objects a list shows, an export has, or belong to a segment or a collection:
-// conditions on their fields, of which all must be met, or one. It never changes, and any number
-// of goroutines may ask it.
+// Filter is a conjunction or disjunction of field conditions, used by lists, exports, segments and
+// collections. It is immutable and safe for concurrent use.
 type Filter struct {
 	// UTCBounds makes $after and $before read dates without a time as UTC days.
 	UTCBounds bool
 
-	any        bool // one is enough
+	any        bool // "or" junction
 	conditions []filterCondition
 }
 
-// filterCondition is about one field.
 type filterCondition struct {
 	field string
-	fold  bool // capitals do not matter
+	fold  bool // case-insensitive
 	tests []test
 	dates []dateTest
 	state []stateTest
 }
 
-// stateTest asks a field that says in which states an object is.
+// stateTest tests a field that lists an object's states.
 type stateTest struct {
 	state string
 	not   bool
@@ -41,15 +39,14 @@ type stateTest struct {
 // filterStates are operators without a value: "$active".
 var filterStates = []string{"$active", "$disabled", "$enabled", "$expired", "$failed", "$in_progress", "before_start"}
 
-// FilterConditionsMax bounds what one filter costs each time that it is asked.
+// FilterConditionsMax limits the cost of evaluating a filter.
 const FilterConditionsMax = 50
 
 // filterValuesMax bounds the values of all conditions together.
 const filterValuesMax = 1_000
 
-// ReadFilter reads the filter of a request: an object with a junction, and for each field its
-// conditions. Which fields there are the caller knows (Fields). The error is a *wire.FieldError
-// below path.
+// ReadFilter parses a filter: an object with a junction and per-field conditions. The caller
+// validates the names from Fields. An error is a *wire.FieldError under path.
 func ReadFilter(path string, text wire.Raw) (*Filter, error) {
 	var members map[string]json.RawMessage
 	if len(text) > 0 && json.Unmarshal(text, &members) != nil {
@@ -128,8 +125,7 @@ func readFilterCondition(path, field string, text []byte, count *int) (c filterC
 	return c, nil
 }
 
-// filterValues reads one value or a list of them. Where an operator needs none, clients send
-// an empty object.
+// filterValues reads a value or list. Clients send {} for operators without a value.
 func filterValues(at string, raw json.RawMessage) (values []json.RawMessage, err error) {
 	raw = bytes.TrimSpace(raw)
 	switch {
@@ -141,13 +137,13 @@ func filterValues(at string, raw json.RawMessage) (values []json.RawMessage, err
 	case len(raw) > 1 && raw[0] == '{' && len(bytes.TrimSpace(raw[1:len(raw)-1])) == 0:
 		return []json.RawMessage{[]byte(`""`)}, nil
 	}
-	return []json.RawMessage{raw}, nil // one value stands for itself
+	return []json.RawMessage{raw}, nil
 }
 
-// unquoted is the text of a value. In a query all values are texts.
+// unquoted strips quotes, since all query string values are strings.
 func unquoted(value json.RawMessage) string { return strings.Trim(string(value), `"`) }
 
-// dated takes "more than" a date for "after" it.
+// dated maps "more than" and "less than" a date to "after" and "before".
 func dated(o operator, values []json.RawMessage) operator {
 	if len(values) != 1 || o != opMore && o != opLess {
 		return o
@@ -161,7 +157,7 @@ func dated(o operator, values []json.RawMessage) operator {
 	return opBefore
 }
 
-// truths returns what TRUE and FALSE mean besides these texts.
+// truths returns lowercase aliases for values such as TRUE and FALSE.
 func truths(values []value) (more []value) {
 	for i := range values {
 		if lower := strings.ToLower(values[i].text); lower != values[i].text && (lower == "true" || lower == "false") {
@@ -175,7 +171,7 @@ func badFilter(field, message string) *wire.FieldError {
 	return &wire.FieldError{Field: field, Key: wire.KeyInvalidPayload, Message: message}
 }
 
-// errorMessage is an error of a rule's operator without its field.
+// errorMessage returns err's message without its field path.
 func errorMessage(err error) string {
 	var bad *wire.FieldError
 	if errors.As(err, &bad) {
@@ -184,7 +180,7 @@ func errorMessage(err error) string {
 	return err.Error()
 }
 
-// Fold has texts of a field compared without a look at capitals. Nobody may ask the filter yet.
+// Fold makes a field case-insensitive. Call it before using the filter.
 func (f *Filter) Fold(field string) {
 	for i := range f.conditions {
 		c := &f.conditions[i]
@@ -200,7 +196,7 @@ func (f *Filter) Fold(field string) {
 	}
 }
 
-// Fields are the fields that the filter asks for, in the order of their names.
+// Fields returns the sorted names of the filtered fields.
 func (f *Filter) Fields() []string {
 	var names []string
 	for i := range f.conditions {
@@ -209,8 +205,8 @@ func (f *Filter) Fields() []string {
 	return names
 }
 
-// Meets asks the filter about an object. of returns the JSON of one of its fields, nothing
-// where there is none. What lies ago and ahead counts from now, and days are those of the zone.
+// Meets reports whether an object matches. of returns a field's JSON, or nothing if absent.
+// Relative dates use now and zone.
 func (f *Filter) Meets(now int64, zone *time.Location, of func(field string) []byte) bool {
 	at := time.UnixMilli(now).In(zone)
 	for i := range f.conditions {
@@ -222,7 +218,7 @@ func (f *Filter) Meets(now int64, zone *time.Location, of func(field string) []b
 	return !f.any
 }
 
-// Dated reports that the answer may be another one tomorrow, although the object is the same.
+// Dated reports whether the result for an unchanged object can vary by day.
 func (f *Filter) Dated() bool {
 	return slices.ContainsFunc(f.conditions, func(c filterCondition) bool {
 		return len(c.dates) > 0 || slices.ContainsFunc(c.tests, func(t test) bool { return t.operator.compares() })
@@ -260,8 +256,7 @@ func (c *filterCondition) meets(now time.Time, bounds *time.Location, member []b
 	return true
 }
 
-// Only returns the one value that a field must have for an object to be wanted. A list that
-// has an index of the field need not read anything else.
+// Only returns the single value that field must equal, if any, so callers can use an index.
 func (f *Filter) Only(field string) (value string, ok bool) {
 	f.must(field, func(t *test) {
 		if t.operator == opIs && len(t.values) == 1 {
@@ -271,7 +266,7 @@ func (f *Filter) Only(field string) (value string, ok bool) {
 	return value, ok
 }
 
-// Ending returns what the texts of a field must end with.
+// Ending returns the suffix that field must have, if any.
 func (f *Filter) Ending(field string) (end string, ok bool) {
 	f.must(field, func(t *test) {
 		if t.operator == opEndsWith && len(t.values) == 1 {
@@ -281,8 +276,7 @@ func (f *Filter) Ending(field string) (end string, ok bool) {
 	return end, ok
 }
 
-// Between returns the instants from and until, the last one excluded, between which a field
-// must lie; 0 is no bound. Days begin by the clocks of the zone.
+// Between returns the range [from, until) required of field; 0 is unbounded. Dates are in zone.
 func (f *Filter) Between(field string, zone *time.Location) (from, until int64) {
 	f.must(field, func(t *test) {
 		if t.operator != opAfter && t.operator != opBefore {
@@ -298,7 +292,7 @@ func (f *Filter) Between(field string, zone *time.Location) (from, until int64) 
 	return from, until
 }
 
-// must hands out the tests of a field that every wanted object meets.
+// must visits the tests on field that every match must pass.
 func (f *Filter) must(field string, see func(*test)) {
 	for i := range f.conditions {
 		c := &f.conditions[i]

@@ -9,16 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// dateTest compares the day of a date with today, so that its answer changes while the date
-// does not.
+// dateTest compares a date with today, so its result changes over time.
 type dateTest struct {
-	// unit is a day, a week from Monday, a month or a year; shift 0 is the one of today, 1
-	// the next, -1 the last. yearly leaves out the year: a birthday comes again.
+	// unit is a day, week (from Monday), month or year. shift is 0 for the current one, 1 for the
+	// next and -1 for the last. yearly ignores the year, as for birthdays.
 	unit   dateUnit
 	shift  int
 	yearly bool
 
-	// Without a unit: days is how many days ago the date lies, negative for the future.
+	// Without a unit, days is the distance into the past; negative is the future.
 	operator operator
 	days     int
 }
@@ -32,7 +31,7 @@ const (
 	yearUnit
 )
 
-// datePeriods are the operators that name a period. With _md behind it the year is left out.
+// datePeriods lists the period operators. An _md suffix ignores the year.
 var datePeriods = map[string]dateTest{
 	"$today": {unit: dayUnit}, "$tomorrow": {unit: dayUnit, shift: 1}, "$yesterday": {unit: dayUnit, shift: -1},
 	"$this_week": {unit: weekUnit}, "$next_week": {unit: weekUnit, shift: 1}, "$last_week": {unit: weekUnit, shift: -1},
@@ -50,7 +49,7 @@ var dateDistances = map[string]struct {
 	"$more_than_future": {opMore, true}, "$less_than_future": {opLess, true},
 }
 
-// isBirth reports the fields whose dates come again each year.
+// isBirth reports whether field recurs yearly.
 func isBirth(field string) bool { return field == "birthdate" || field == "birthday" }
 
 func readDateTest(path, field, spelling string, values []json.RawMessage) (t dateTest, ok bool, err error) {
@@ -98,7 +97,7 @@ func (t *dateTest) meets(now time.Time, value []byte) bool {
 	if t.unit == 0 {
 		ago := daysBetween(day, today)
 		if t.operator != opIs && (t.days > 0 && ago < 0 || t.days < 0 && ago > 0) {
-			return false // fewer than 3 days ago is not tomorrow
+			return false // "fewer than 3 days ago" excludes the future
 		}
 		return t.operator.holds(ago - t.days)
 	}
@@ -107,7 +106,8 @@ func (t *dateTest) meets(now time.Time, value []byte) bool {
 		return !day.Before(from) && day.Before(to)
 	}
 	for year := from.Year(); year <= to.Year(); year++ { // a week may lie in two years
-		again := time.Date(year, day.Month(), day.Day(), 0, 0, 0, 0, time.UTC) // of 29 February 1 March
+		// 29 February rolls over to 1 March
+		again := time.Date(year, day.Month(), day.Day(), 0, 0, 0, 0, time.UTC)
 		if !again.Before(from) && again.Before(to) {
 			return true
 		}
@@ -115,8 +115,8 @@ func (t *dateTest) meets(now time.Time, value []byte) bool {
 	return false
 }
 
-// meetsAge is for operators whose values mean something else on a date: "more than 10" is days
-// ago, and "is 2026-01-02" the whole day.
+// meetsAge applies generic operators to a date: "more than 10" means days ago, and "is 2026-01-02"
+// the whole day.
 func (t *test) meetsAge(now time.Time, value []byte) bool {
 	if t.operator == opIs {
 		return t.namesDay(now, value)
@@ -148,7 +148,7 @@ func (t *test) namesDay(now time.Time, value []byte) bool {
 
 func daysBetween(from, to time.Time) int { return int(to.Sub(from) / (24 * time.Hour)) }
 
-// period is the first day, and the one after the last.
+// period returns the half-open range of days.
 func (t *dateTest) period(today time.Time) (from, to time.Time) {
 	switch t.unit {
 	case dayUnit:
@@ -165,14 +165,13 @@ func (t *dateTest) period(today time.Time) (from, to time.Time) {
 	return from, from.AddDate(1, 0, 0)
 }
 
-// civil is the day of an instant where it is, as midnight in UTC: days have no zone, and all
-// have 24 hours.
+// civil returns the local date as midnight UTC, so that every day has 24 hours.
 func civil(at time.Time) time.Time {
 	y, m, d := at.Date()
 	return time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
 }
 
-// dayIn reads a date, or an instant as the day that it has in the zone.
+// dayIn parses a date, or converts a timestamp to its date in zone.
 func dayIn(value []byte, zone *time.Location) (time.Time, bool) {
 	var text string
 	if len(value) == 0 || json.Unmarshal(value, &text) != nil {

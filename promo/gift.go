@@ -2,23 +2,21 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Gift is one gift card and what a request asks of it.
+// Gift is a gift card's balance and the requested debit.
 type Gift struct {
-	Balance    int64 // what the card holds, minor units
-	Credits    int64 // how much the request wants to use; read only with HasCredits
+	Balance    int64 // minor units
+	Credits    int64 // requested amount; valid only with HasCredits
 	HasCredits bool  // false: as much as the order needs
 }
 
-// EvaluateGift writes into r what the card pays of the order:
-// min(balance, what is left to pay, credits), in AppliedDiscountAmount, and the
-// maximum whatever the balance, in GiftMaximum. The refusals, first match
-// first: MissingOrder (no order and no credits), InvalidAmount, MissingAmount,
-// CurrencyMismatch, GiftAmountExceeded (credits above the balance, or an empty
-// card where something is left to pay).
+// EvaluateGift writes the card's payment, min(balance, remaining total, credits), to
+// r.AppliedDiscountAmount, and that bound without the balance to r.GiftMaximum. Declines, in order:
+// MissingOrder (no order and no credits), InvalidAmount, MissingAmount, CurrencyMismatch and
+// GiftAmountExceeded (credits above the balance, or an empty card with an amount due).
 //
-// The balance may change until the command is applied. Without credits the
-// command carries GiftMaximum, Apply takes min(balance, GiftMaximum), and
-// ApplyGift gives the lines for what was taken.
+// The balance may change before the command is applied. Without credits the command therefore
+// carries GiftMaximum, Apply debits min(balance, GiftMaximum), and ApplyGift allocates that to
+// lines.
 func EvaluateGift(g Gift, o *Order, r *Result) coupon.Outcome {
 	r.reset()
 	refusal := g.check(o)
@@ -36,7 +34,7 @@ func EvaluateGift(g Gift, o *Order, r *Result) coupon.Outcome {
 	return refusal
 }
 
-// check refuses what needs no look at the order's amounts.
+// check runs the checks that do not need the order's amounts.
 func (g Gift) check(o *Order) coupon.Outcome {
 	if o == nil && !g.HasCredits {
 		return coupon.MissingOrder
@@ -47,8 +45,7 @@ func (g Gift) check(o *Order) coupon.Outcome {
 	return coupon.OK
 }
 
-// apply pays with the card what is left in r, which has the order, or none, and
-// what was taken off before. A refusal leaves r as it was but for GiftMaximum.
+// apply pays the remaining total in r with the card. A decline changes only r.GiftMaximum.
 func (g Gift) apply(r *Result) coupon.Outcome {
 	r.GiftMaximum = g.maximum(r)
 	if (g.HasCredits && g.Credits > g.Balance) || (g.Balance == 0 && r.GiftMaximum > 0) {
@@ -58,7 +55,7 @@ func (g Gift) apply(r *Result) coupon.Outcome {
 	return coupon.OK
 }
 
-// maximum is the most that the card may pay of what is left in r, whatever it holds.
+// maximum returns the most the card may pay, ignoring its balance.
 func (g Gift) maximum(r *Result) int64 {
 	switch {
 	case !r.HasOrder:
@@ -69,9 +66,8 @@ func (g Gift) maximum(r *Result) int64 {
 	return r.TotalAmount
 }
 
-// ApplyGift writes into r the order after a card paid amount of it: what the
-// shard took, once it is known. InvalidAmount says that amount exceeds what
-// was left to pay; the other refusals are those of EvaluateGift.
+// ApplyGift writes to r the order after a card paid amount, the shard's actual debit. It returns
+// InvalidAmount if amount exceeds the remaining total, and otherwise declines like EvaluateGift.
 func ApplyGift(amount int64, o *Order, r *Result) coupon.Outcome {
 	refusal := EvaluateGift(Gift{Balance: coupon.AmountMax, Credits: amount, HasCredits: true}, o, r)
 	if refusal == coupon.OK && amount > r.GiftMaximum {
@@ -81,8 +77,7 @@ func ApplyGift(amount int64, o *Order, r *Result) coupon.Outcome {
 	return refusal
 }
 
-// pay takes amount off the order as a whole. Without an order there are no
-// lines, and no total that would be known.
+// pay deducts amount from the whole order. Without an order, only the applied amounts change.
 func (r *Result) pay(amount int64) {
 	if r.HasOrder {
 		r.takeOffOrder(amount)

@@ -8,29 +8,29 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// A discount OfGoods takes off what was bought, and asks its conditions of that: neither of shipping, nor of fees,
-// nor of units that a code gives away. One without it is computed as v1.0.0 and v1.1.0 did, from all that an order
-// costs. Offers that run keep their way, so both stand for good.
+// An OfGoods discount and its conditions cover only purchased merchandise, not shipping, fees or
+// free units. Other discounts cover the whole order, as in v1.0.0 and v1.1.0. Existing offers keep
+// their mode, so both are permanent.
 //
-//	an order of 60.00 and shipping for 4.90, 10 % off: 58.90 are left; without OfGoods 58.41
+//	10 % off 60.00 plus 4.90 shipping leaves 58.90; without OfGoods, 58.41
 
-// Role is what a line is to discounts of goods.
+// Role classifies an order line as merchandise, shipping or a fee.
 type Role uint8
 
 // The numbers are stored in records: never renumber, only append.
 const (
 	RoleGoods    Role = 0
-	RoleShipping Role = 1 // taken off only by discounts that name it
-	RoleFee      Role = 2 // the same
+	RoleShipping Role = 1 // discounted only if targeted explicitly
+	RoleFee      Role = 2 // likewise
 )
 
-// LineRole is a line of an order that is no goods by the shop's word.
+// LineRole marks a line that the shop classifies as non-merchandise.
 type LineRole struct {
 	Line int
 	Role Role
 }
 
-// role tells shipping by its product, too, which every project has.
+// role also recognizes the built-in shipping product.
 func (it *Item) role() Role {
 	if it.Role == RoleGoods && (isShipping(it.ProductID) || isShipping(it.SKUID) || isShipping(it.SourceID)) {
 		return RoleShipping
@@ -38,15 +38,15 @@ func (it *Item) role() Role {
 	return it.Role
 }
 
-// IsShipping reports a line for shipping, by its product or by the shop's word.
+// IsShipping reports whether the line is shipping, by product or role.
 func (it *Item) IsShipping() bool { return it.role() == RoleShipping }
 
-// IsGoods reports a line that is neither shipping nor a fee.
+// IsGoods reports whether the line is neither shipping nor a fee.
 func (it *Item) IsGoods() bool { return it.role() == RoleGoods }
 
 func isShipping(id string) bool { return id == ShippingUnit || id == ShippingSource }
 
-// rolesOf lists what the shop has said of lines, so that a record says it when the setting has changed.
+// rolesOf captures line roles, so that records are unaffected by later settings.
 func rolesOf(o *Order) (roles []LineRole) {
 	for i := range o.Items {
 		if role := o.Items[i].Role; role != RoleGoods {
@@ -56,7 +56,7 @@ func rolesOf(o *Order) (roles []LineRole) {
 	return roles
 }
 
-// SetRoles is the way back.
+// SetRoles restores recorded roles to items.
 func SetRoles(items []Item, roles []LineRole) {
 	for _, l := range roles {
 		if l.Line < len(items) {
@@ -65,16 +65,16 @@ func SetRoles(items []Item, roles []LineRole) {
 	}
 }
 
-// Goods is what of an order was bought: what conditions ask of it.
+// Goods is the purchased part of an order, on which conditions are evaluated.
 type Goods struct {
 	Amount int64 // before any code
-	Left   int64 // to pay
-	// Items are the lines with the units that were bought. Those of which all are given away have none.
+	Left   int64 // remaining total
+	// Items holds the lines with their purchased quantities, which are 0 for entirely free lines.
 	Items []Item
 }
 
-// Goods writes what was bought into g, whose memory is used again. The order has been started. given are the units of
-// each line that codes give away; the rest was bought.
+// Goods writes the purchased part of the order to g, reusing its memory. Start must have been
+// called. given holds each line's free units.
 func (s *Stack) Goods(g *Goods, given []int64) {
 	o, r := s.order, &s.result
 	g.Items, g.Amount, g.Left = g.Items[:0], r.InitialAmount, r.TotalAmount
@@ -114,14 +114,15 @@ func (s *Stack) Goods(g *Goods, given []int64) {
 	g.Amount, g.Left = max(0, g.Amount-less), min(max(0, g.Left-less-o.already(r)), r.TotalAmount)
 }
 
-// lacksPrices reports goods of which only the order's amount says what they cost: what no line names is theirs, then.
+// lacksPrices reports whether any merchandise line is unpriced. The unitemized amount then counts
+// as merchandise.
 func (o *Order) lacksPrices() bool {
 	return slices.ContainsFunc(o.Items, func(it Item) bool {
 		return it.role() == RoleGoods && it.Quantity > 0 && !it.HasAmount && !it.HasPrice
 	})
 }
 
-// unnamed is what is left to pay of what no line names.
+// unnamed returns the remaining unitemized amount.
 func (r *Result) unnamed() int64 {
 	rest := r.Amount
 	for i := range r.Lines {
@@ -130,10 +131,11 @@ func (r *Result) unnamed() int64 {
 	return max(0, rest) - r.UnitemisedDiscount
 }
 
-// already is what earlier discounts took, of which no line knows.
+// already returns earlier discounts, which are not allocated to lines.
 func (o *Order) already(r *Result) int64 { return min(o.AlreadyDiscounted, r.InitialAmount) }
 
-// takeOffGoods takes off the goods together. What the order costs below the sum of its lines, the goods cost less.
+// takeOffGoods discounts the merchandise as a whole. If the order amount is below the sum of its
+// lines, the difference reduces the base.
 func (d *Discount) takeOffGoods(o *Order, r *Result) {
 	if len(r.Lines) == 0 {
 		r.takeOffOrder(d.off(r, r.TotalAmount))
@@ -168,8 +170,7 @@ func (d *Discount) takeOffGoods(o *Order, r *Result) {
 	r.take(off, 0)
 }
 
-// arrange puts the parts into an order that does not depend on that of the lines, and so neither does who gets the
-// last unit of money.
+// arrange sorts the parts canonically, so that rounding does not depend on line order.
 func (r *Result) arrange(o *Order) {
 	if len(r.parts) < 2 {
 		return
@@ -184,8 +185,8 @@ func compareNames(a, b *Item) int {
 	return cmp.Or(strings.Compare(a.SKUID, b.SKUID), strings.Compare(a.ProductID, b.ProductID), strings.Compare(a.SourceID, b.SourceID))
 }
 
-// pick leaves the parts that "the cheapest", "the most expensive" and a number of units mean: those of which the least,
-// or the most, is left to pay for a unit. A number alone means the cheapest.
+// pick selects the parts for the cheapest or most expensive effects and quantity limits, by
+// remaining unit price. A limit alone selects the cheapest.
 func (d *Discount) pick(o *Order, r *Result) {
 	r.arrange(o)
 	dearest := d.Effect == ApplyToMostExpensive
@@ -210,12 +211,12 @@ func (r *Result) sortByLeft(dearest bool) {
 	})
 }
 
-// compareLeft compares what is left to pay for a unit of two parts.
+// compareLeft compares remaining unit prices.
 func (r *Result) compareLeft(a, b *part) int {
 	return comparePrices(&Line{Amount: r.Lines[a.line].TotalAmount(), Quantity: a.units}, &Line{Amount: r.Lines[b.line].TotalAmount(), Quantity: b.units})
 }
 
-// share has the parts get in proportion what a cap, or what is left to pay, leaves of their wishes.
+// share scales the parts' discounts down proportionally to fit limit and the remaining total.
 func (r *Result) share(limit int64) {
 	if limit == 0 {
 		limit = r.TotalAmount
@@ -234,7 +235,7 @@ func (r *Result) share(limit int64) {
 	r.split(limit)
 }
 
-// isFor reports a line that an effect on items may touch.
+// isFor reports whether an item effect targets the line.
 func (d *Discount) isFor(it *Item) bool {
 	if d.OfGoods && len(d.ApplicableTo) == 0 {
 		return it.role() == RoleGoods
@@ -244,7 +245,7 @@ func (d *Discount) isFor(it *Item) bool {
 	})
 }
 
-// payable are the units of a line that count as bought for the discount.
+// payable returns the units of a line that count as purchased.
 func (d *Discount) payable(it *Item, line *Line) int64 {
 	units := line.Quantity - line.DiscountQuantity
 	if d.OfGoods {
@@ -253,7 +254,7 @@ func (d *Discount) payable(it *Item, line *Line) int64 {
 	return units
 }
 
-// Frees writes into units how many of each line of the order the discount makes free, alone and as the order came.
+// Frees adds to units the number per line that d alone makes free in the original order.
 func (d *Discount) Frees(o *Order, s *Stack, units []int64) {
 	if d.Kind != Unit || s.Start(o) != coupon.OK || s.Discount(d) != coupon.OK {
 		return
@@ -265,7 +266,7 @@ func (d *Discount) Frees(o *Order, s *Stack, units []int64) {
 	}
 }
 
-// validateRoles holds the lines of a record to one form.
+// validateRoles enforces the canonical form of Roles.
 func (d *Discount) validateRoles() error {
 	last := -1
 	for _, l := range d.Roles {

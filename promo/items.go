@@ -6,9 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// discountItems takes the discount off single lines. MissingAmount says that one
-// of them has no price, OrderRules that the order has none of them: a code that
-// applied and changed nothing would be used up for nothing.
+// discountItems discounts individual lines. It returns MissingAmount if an eligible line is
+// unpriced, and OrderRules if there is none, so that the code is not wasted.
 func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
 	if refusal := d.choose(o, r); refusal != coupon.OK {
 		return refusal
@@ -38,8 +37,7 @@ func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
 	return coupon.OK
 }
 
-// choose collects the lines that the discount is for and that still cost
-// something.
+// choose collects the eligible lines with a remaining amount.
 func (d *Discount) choose(o *Order, r *Result) coupon.Outcome {
 	r.parts = r.parts[:0]
 	found := false
@@ -56,7 +54,8 @@ func (d *Discount) choose(o *Order, r *Result) coupon.Outcome {
 			r.parts = append(r.parts, part{line: i, units: units})
 		}
 	}
-	if !found && (len(d.Scopes) == 0 || len(d.ApplicableTo) > 0) { // what only a rule leaves without lines has no effect
+	// exclusion by a rule alone means no effect, not a decline
+	if !found && (len(d.Scopes) == 0 || len(d.ApplicableTo) > 0) {
 		return coupon.OrderRules
 	}
 	for i := range d.Scopes {
@@ -65,9 +64,8 @@ func (d *Discount) choose(o *Order, r *Result) coupon.Outcome {
 	return coupon.OK
 }
 
-// keepExtreme is for offers without OfGoods; pick in goods.go is for the others. It drops all parts but those with the lowest or the highest price of a
-// unit, as the order came. Where several lines have that price, all stay, as in
-// Voucherify; AggregatedQuantityLimit leaves as many units of them as are meant.
+// keepExtreme keeps the parts with the lowest or highest original unit price. Ties are all kept, as
+// in Voucherify, subject to AggregatedQuantityLimit. OfGoods discounts use Discount.pick instead.
 func (r *Result) keepExtreme(cheapest bool) {
 	kept := r.parts[:0]
 	for _, p := range r.parts {
@@ -101,8 +99,7 @@ func comparePrices(a, b *Line) int {
 	return 1
 }
 
-// limitUnits leaves the first units of the parts, 0 for all, and says what they
-// cost.
+// limitUnits keeps the first limit units (0 for all) and computes their cost.
 func (r *Result) limitUnits(limit int64) {
 	if limit == 0 {
 		limit = coupon.AmountMax
@@ -116,9 +113,8 @@ func (r *Result) limitUnits(limit int64) {
 	}
 }
 
-// wish says what each part would get if nothing but its own cost and the cap of a
-// line stood against it. A percentage is rounded once for all parts, and then
-// split: rounded line by line it would take off more, or less, than it says.
+// wish computes each part's discount, limited only by its cost and the line cap. A percentage is
+// rounded once and then allocated, since per-line rounding would skew the total.
 func (d *Discount) wish(r *Result) {
 	var cost int64
 	for i := range r.parts {
@@ -172,7 +168,7 @@ func (d *Discount) capPerProduct(o *Order, r *Result) {
 	r.parts = all
 }
 
-// offUnits is what an amount or a new price takes off one part by itself.
+// offUnits returns an Amount or Fixed discount for one part.
 func (d *Discount) offUnits(p *part) int64 {
 	each, units := d.AmountOff, int64(1)
 	if d.Kind == Fixed {
@@ -192,8 +188,7 @@ func (d *Discount) offUnits(p *part) int64 {
 	return off
 }
 
-// grant takes off what the parts wish, in the order of the lines, until the cap
-// of the whole discount or what is left to pay is reached. limit 0 is no cap.
+// grant applies the parts' discounts in order, up to limit (0 for none) and the remaining total.
 func (r *Result) grant(limit int64) {
 	left := r.TotalAmount
 	if limit > 0 {

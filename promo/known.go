@@ -5,18 +5,17 @@ import (
 	"slices"
 )
 
-// Answer is what is known of a question about an order or a customer. What cannot be known can
-// neither be met nor be denied: min is "and", max is "or", and the minus sign is "not".
+// Answer is a three-valued truth value: min is "and", max is "or", and negation is "not".
 type Answer int8
 
-// The answers.
+// Values of Answer.
 const (
 	No      Answer = -1
 	Unknown Answer = 0
 	Yes     Answer = 1
 )
 
-// AnswerOf is the answer to a question that has one.
+// AnswerOf converts a bool to Yes or No.
 func AnswerOf(yes bool) Answer {
 	if yes {
 		return Yes
@@ -24,18 +23,17 @@ func AnswerOf(yes bool) Answer {
 	return No
 }
 
-// Known is what the catalog knows of the product of one line.
+// Known provides catalog data for a line's product.
 type Known interface {
-	// In says whether the product or SKU is in a collection, which is named by its id or name.
+	// In reports whether the product or SKU is in the collection with the given ID or name.
 	In(collection string) Answer
-	// Is says whether id or source id name the product, or with sku the SKU. A line may call
-	// by the shop's name what a discount calls by the id here.
+	// Is reports whether id is the ID or source ID of the product or, if sku is set, the SKU. A
+	// line and a discount may use different ones.
 	Is(sku bool, id string) bool
 }
 
-// forOrder returns the discount with what the catalog knows of the order's lines written down
-// as targets of their own, and what the shop calls no goods. So the step that is recorded says by itself what it was for, when
-// goods come back and the collection has changed.
+// forOrder returns d with catalog matches resolved to explicit targets, and with line roles. The
+// recorded step is then self-contained, even if a collection changes before a return.
 func (d *Discount) forOrder(o *Order) *Discount {
 	if o == nil || len(d.ApplicableTo) == 0 && len(d.Buy.Of) == 0 && !d.OfGoods && len(d.Scopes) == 0 {
 		return d
@@ -53,7 +51,7 @@ func (d *Discount) forOrder(o *Order) *Discount {
 	return &own
 }
 
-// knownLines adds a target for each line that only the catalog finds.
+// knownLines adds a target for each line that matches only through the catalog.
 func (d *Discount) knownLines(targets []Target, items []Item) []Target {
 	targets = withoutPlaces(targets, items)
 	said := targets
@@ -68,8 +66,8 @@ func (d *Discount) knownLines(targets []Target, items []Item) []Target {
 	return targets
 }
 
-// targetAmong names a line that is meant. Where its name would cover another that is not, such as one that says that it
-// is on sale, it names the line's place. Discounts of v1.1.0 cover both.
+// targetAmong returns a target for a matching line. If its ID would also cover a non-matching line,
+// such as a sale item, it targets the line's position. v1.1.0 discounts cover both.
 func (d *Discount) targetAmong(items []Item, line int, meant func(*Item) bool) Target {
 	t := targetOf(&items[line])
 	if !d.OfGoods {
@@ -86,7 +84,7 @@ func (d *Discount) targetAmong(items []Item, line int, meant func(*Item) bool) T
 	return t
 }
 
-// withoutPlaces leaves out the targets that name lines of another order: the one that a changed order was before.
+// withoutPlaces drops positional targets that refer to the order before a change.
 func withoutPlaces(targets []Target, items []Item) []Target {
 	isPlace := func(t Target) bool { return t.isPlace() }
 	if len(items) > 0 && items[0].place != 0 || !slices.ContainsFunc(targets, isPlace) {
@@ -95,7 +93,7 @@ func withoutPlaces(targets []Target, items []Item) []Target {
 	return slices.DeleteFunc(slices.Clone(targets), isPlace)
 }
 
-// targetOf names a line as it names itself.
+// targetOf returns a target from the line's own IDs.
 func targetOf(it *Item) Target {
 	switch {
 	case it.SKUID != "":
@@ -106,7 +104,7 @@ func targetOf(it *Item) Target {
 	return Target{ID: it.ProductID}
 }
 
-// AlsoFor returns a discount that is for a collection as one that is for a line, too, whatever has become of the collection.
+// AlsoFor extends a collection discount to a line, regardless of the collection's current contents.
 func (d *Discount) AlsoFor(it *Item) *Discount {
 	if !slices.ContainsFunc(d.ApplicableTo, func(t Target) bool { return t.Collection }) || anyMatches(d.ApplicableTo, it) {
 		return d
@@ -116,10 +114,10 @@ func (d *Discount) AlsoFor(it *Item) *Discount {
 	return &own
 }
 
-// ByLine returns a recorded discount as it is for the lines of its order after a change. The record names what a collection
-// had, so that it stays discounted when it leaves the collection. Where the collection has one line of such a name and not
-// the other, the lines decide by what they say, and the name goes. today is the discount as the shop has it, whose own names
-// stay; it may be nil.
+// ByLine adapts a recorded discount to a changed order. Records list a collection's products
+// explicitly, so they stay discounted after leaving it. Such a target is dropped if it covers lines
+// both inside and outside the collection, leaving the lines to decide. Targets of today, the
+// current discount or nil, are always kept.
 func (d *Discount) ByLine(items []Item, today *Discount) *Discount {
 	if !d.OfGoods {
 		return d
@@ -156,7 +154,7 @@ func byLine(targets []Target, items []Item, today *Discount) []Target {
 	})
 }
 
-// hasTarget reports a target that the discount or one of its scopes names.
+// hasTarget reports whether d or its scopes contain t.
 func (d *Discount) hasTarget(t Target) bool {
 	return slices.Contains(d.ApplicableTo, t) || slices.Contains(d.Buy.Of, t) || slices.ContainsFunc(d.Scopes, func(s Scope) bool {
 		return slices.Contains(s.Excluded, t) || slices.ContainsFunc(s.Included, func(one Selection) bool { return slices.Contains(one.Of, t) })

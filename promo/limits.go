@@ -3,44 +3,39 @@ package promo
 import "github.com/scrip-engine/scrip/coupon"
 
 const (
-	// refBytesMax bounds each id and name that a discount keeps: what any id of
-	// the caller's systems may have. A discount is stored with every campaign
-	// and may be stored with a code.
+	// refBytesMax limits each ID and name in a discount, which is stored per campaign and possibly
+	// per code.
 	refBytesMax = coupon.SourceIDBytesMax
 
-	// DiscountBytesMax bounds what AppendDiscount adds: it is what the shard keeps
-	// with a code. The largest discount without a list takes 1,850 bytes; a list
-	// names some fifty products by ids like ours.
+	// DiscountBytesMax limits the encoding that the shard stores with a code. The largest discount
+	// without lists takes 1,850 bytes; a list fits about fifty Scrip IDs.
 	DiscountBytesMax = 2 << 10
 
-	// unitsMax bounds the products that one discount gives away. Each may become a
-	// line of the order: coupon.RedeemablesMax codes of one request add 300 at most,
-	// and a record has room for 500 beside those of the request.
+	// unitsMax limits the free products per discount. Each may add a line, so coupon.RedeemablesMax
+	// codes add at most 300, and a record allows 500 extra.
 	unitsMax = 10
 
-	// targetsShown is how many products a refusal names before it counts.
+	// targetsShown limits the products listed in a decline message.
 	targetsShown = 5
 )
 
 const (
-	// RuleConditionsMax bounds the rules of one validation rule, those within others too, and
-	// RuleValuesMax the values of all of them. Each rule may read each line of an order: 20
-	// rules on the metadata of 500 lines take about ten milliseconds (BenchmarkRules).
+	// RuleConditionsMax and RuleValuesMax limit a validation rule's conditions, including nested
+	// ones, and their values. Each may scan every line: 20 metadata conditions on 500 lines take
+	// about 10 ms (BenchmarkRules).
 	RuleConditionsMax = 20
 	RuleValuesMax     = 200
 
-	// RuleLimitsMax bounds the rules on uses and budgets of one validation rule. Each is a
-	// counter that a redemption takes from, and a redemption has 16 of them for one code.
+	// RuleLimitsMax limits a validation rule's usage and budget conditions. Each needs one of a
+	// redemption's 16 counters per code.
 	RuleLimitsMax = 4
 
-	// logicBytesMax holds each key a few times, and logicDepthMax more brackets than a person
-	// keeps apart.
+	// logicBytesMax fits each key several times. logicDepthMax exceeds any readable nesting.
 	logicBytesMax = 1 << 10
 	logicDepthMax = 16
 
 	// ruleMessageBytesMax is a few sentences for a customer.
 	ruleMessageBytesMax = 1 << 10
-	// ruleLanguagesMax is more than a shop speaks, and languageTagBytesMax any tag.
 	ruleLanguagesMax    = 32
 	languageTagBytesMax = 35
 )

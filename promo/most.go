@@ -2,8 +2,8 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Most is the most that one use takes off an order in the home currency, whatever the order has.
-// False: nothing bounds it, or the discount is for other currencies alone.
+// Most returns the maximum discount per use for any order in the home currency. It returns false if
+// that is unbounded or the discount is only for other currencies.
 func (d *Discount) Most(home coupon.Currency) (most int64, bounded bool) {
 	in, ok := d.In(home, home)
 	if !ok || in.Kind != Amount && in.Kind != Percent {
@@ -19,7 +19,7 @@ func (d *Discount) Most(home coupon.Currency) (most int64, bounded bool) {
 	return most, most > 0
 }
 
-// least is the smaller limit, where 0 is none.
+// least returns the smaller limit, where 0 is unlimited.
 func least(a, b int64) int64 {
 	if a == 0 || b != 0 && b < a {
 		return b

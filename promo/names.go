@@ -22,7 +22,7 @@ var effectNames = [...]string{
 	AddManyItems:                         wire.EffectAddManyItems,
 }
 
-// String gives the name that the API uses, or "UNKNOWN".
+// String returns the API name, or "UNKNOWN".
 func (k Kind) String() string {
 	if k >= Amount && int(k) < len(kindNames) {
 		return kindNames[k]
@@ -30,7 +30,7 @@ func (k Kind) String() string {
 	return "UNKNOWN"
 }
 
-// String gives the name that the API uses, or "UNKNOWN".
+// String returns the API name, or "UNKNOWN".
 func (e Effect) String() string {
 	if e >= ApplyToOrder && int(e) < len(effectNames) {
 		return effectNames[e]
@@ -52,8 +52,8 @@ func ParseKind(name string) (Kind, error) {
 	return 0, invalid("discount.type", "is not a type of discount")
 }
 
-// ParseEffect reads the API's name of an effect. Its error is a *wire.FieldError for
-// field. No name is 0, and Default fills it in.
+// ParseEffect parses an effect's API name. An empty name yields 0, for Default to fill in. An error
+// is a *wire.FieldError for field.
 func ParseEffect(field, name string) (Effect, error) {
 	for e, known := range effectNames {
 		if known == name {
@@ -63,9 +63,9 @@ func ParseEffect(field, name string) (Effect, error) {
 	return 0, invalid(field, "is not an effect")
 }
 
-// Default fills in the effect that a request left out, as Voucherify does: the
-// items where some are named and else the whole order; for Unit the several units
-// where there are some, and else ADD_MISSING_ITEMS, which gives away the least.
+// Default fills in a missing effect as Voucherify does: ApplyToItems with targets, else
+// ApplyToOrder. Unit discounts get AddManyItems if they have Units, else the least generous
+// AddMissingItems.
 func (d *Discount) Default() {
 	for i := range d.Units {
 		if d.Units[i].Effect == 0 {

@@ -7,11 +7,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a code asks of a sale, as amounts and goods. Whether something is met is asked of the functions that decide; here
-// it only gets a shape. Goods are called as the offer calls them: the catalog has their names.
+// Structured descriptions of a code's requirements. The evaluation functions decide whether they
+// are met. Items use the offer's references; the catalog supplies names.
 
-// Lacks is what keeps a request from meeting the rules. Of alternatives it is the first that a cart can meet. mendable:
-// another cart, or a name for the customer, is all that it takes.
+// Lacks returns the unmet requirements. Among alternatives it picks the first that a cart could
+// meet. The bool reports whether changing the cart or identifying the customer would suffice.
 func (r *Rules) Lacks(q *RuleRequest) (needs []wire.Need, mendable bool) {
 	if r.mayMeet(q) {
 		return nil, true
@@ -56,11 +56,11 @@ func (c *condition) lacks(q *RuleRequest, should verdict) (needs []wire.Need, me
 	case open != coupon.OK && n.Kind == wire.NeedOther:
 		return []wire.Need{{Kind: wire.NeedOrder}}, true
 	}
-	unanswered := open == coupon.OK && len(q.Items) > 0 && c.verdict(q) == isOpen // such as of a collection that is gone
+	unanswered := open == coupon.OK && len(q.Items) > 0 && c.verdict(q) == isOpen // for example, a deleted collection
 	return []wire.Need{n}, c.subject.ofOrder() && n.Kind != wire.NeedOther && !unanswered
 }
 
-// Needs is all that the rules ask, whether the request has it or not. Alternatives are one need of the kind NeedOther.
+// Needs returns all requirements, met or not. Alternatives collapse to one NeedOther.
 func (r *Rules) Needs(q *RuleRequest) []wire.Need { return r.needs(&r.logic, q, isMet) }
 
 func (r *Rules) needs(l *logic, q *RuleRequest, should verdict) (needs []wire.Need) {
@@ -80,12 +80,12 @@ func (r *Rules) needs(l *logic, q *RuleRequest, should verdict) (needs []wire.Ne
 	return needs
 }
 
-// need is the shape of a condition that should be met, or should not.
+// need describes a condition that must be met, or must not be.
 func (c *condition) need(q *RuleRequest, should verdict) wire.Need {
 	n, shaped := wire.Need{}, false
 	switch {
 	case c.subject == customerPast && c.property == pastFirst:
-		// While nobody is named it says something of the code alone.
+		// Without a customer, this reveals only the code's terms.
 		told := !q.hides(c.subject) || c.unknown(q) == coupon.MissingCustomer
 		n.Kind, shaped = wire.NeedFirstOrder, told && c.wantsFirst() == (should == isMet)
 	case c.subject <= orderTotalAmount:
@@ -112,7 +112,7 @@ func (c *condition) need(q *RuleRequest, should verdict) wire.Need {
 	return n
 }
 
-// bound writes down from where to where the tests accept a number. False: that is no single span.
+// bound sets n's range from tests. It returns false if they do not form a single range.
 func bound(n *wire.Need, tests []test, actual int64, known bool) bool {
 	for i := range tests {
 		t := &tests[i]
@@ -141,7 +141,7 @@ func bound(n *wire.Need, tests []test, actual int64, known bool) bool {
 	return len(tests) > 0
 }
 
-// name writes down the goods that count. False: the lines are chosen by more than what they are.
+// name sets n's item lists. It returns false if lines are also selected by other criteria.
 func (l *lineQuery) name(q *RuleRequest, n *wire.Need) bool {
 	among, from := l.among.named(q), l.from.named(q)
 	switch {
@@ -175,7 +175,7 @@ func namedTargets(targets []Target) (out []wire.NamedGoods) {
 	return out
 }
 
-// For is the goods that the discount is taken off, and those that it leaves out. Without the first it is for all.
+// For returns the included and excluded items. An empty first list means all.
 func (d *Discount) For() (of, except []wire.NamedGoods) {
 	var included []wire.NamedGoods
 	for i := range d.Scopes {
@@ -191,7 +191,8 @@ func (d *Discount) For() (of, except []wire.NamedGoods) {
 	return included, except
 }
 
-// Needs is what the discount itself asks of an order. With all, what the lines have already is listed, too.
+// Needs returns the discount's own unmet requirements. With all, a met purchase requirement is
+// included.
 func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
 	var bought int64
 	within := false
@@ -215,5 +216,5 @@ func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
 	return needs
 }
 
-// wantsFirst reports a condition that a customer without orders meets.
+// wantsFirst reports whether a customer without orders meets c.
 func (c *condition) wantsFirst() bool { return meetsNumber(c.tests, 0) }

@@ -1,13 +1,12 @@
 package promo
 
-// Past is what the customer of an order did before it. Rolled-back redemptions and cancelled orders are
-// not in it, and neither is the order itself when it is sent again.
+// Past is a customer's order history. It excludes rolled-back redemptions, cancelled orders and the
+// current order.
 type Past struct {
-	// Nobody: the request names no customer whom anybody could recognise. Then the rest says
-	// nothing.
+	// Nobody reports that the customer is unidentifiable. The other fields are then meaningless.
 	Nobody bool
-	// Orders is how many there were: 0 makes this one the first.
+	// Orders is 0 for a first order.
 	Orders      int64
-	Spent       int64 // what they came to, in minor units
+	Spent       int64 // order total, in minor units
 	Redemptions int64 // of codes and promotions
 }

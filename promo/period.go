@@ -2,8 +2,7 @@ package promo
 
 import "time"
 
-// Period is a span of the calendar within which uses are counted: "five a day" is
-// five in each of them.
+// Period is the calendar window of a usage limit.
 type Period string
 
 // The periods. AllTime is one that never ends.
@@ -14,24 +13,21 @@ const (
 	Month   Period = "month"
 )
 
-// At returns the period in which an instant lies, for whoever lives by the clocks
-// of zone; false for a period that is none of the above. Periods of one kind follow
-// each other without a gap, whatever the clocks do at midnight:
+// At returns the period containing at in zone, or false if p is invalid. Consecutive periods have
+// no gaps, even across midnight clock changes:
 //
-//   - A day begins at the first instant at which the calendar shows it: at 01:00
-//     where the clocks go from 23:59 to 01:00, and for good: where they go back from
-//     00:01 to 23:01, the hour until the second midnight belongs to the new day.
-//   - A day that a zone skipped is no period, and one that it had twice is one.
+//   - A day starts when its date first appears, such as 01:00 if midnight is skipped. If clocks go
+//     back from 00:01 to 23:01, the repeated hour belongs to the new day.
+//   - A skipped day is no period, and a repeated day is one.
 //
-// The zones and the changes of their clocks come from the machine, and differ between
-// machines and years. So the ends of a period are found once, before a command is
-// proposed, and are part of the command (P9).
+// Time zone data varies by machine and over time, so bounds are computed once before proposing and
+// carried in the command (P9).
 func (p Period) At(at int64, zone *time.Location) (Interval, bool) {
 	if p == AllTime {
 		return Always(), true
 	}
 	today := dayOf(time.UnixMilli(at).In(zone))
-	for dayBegins(today+1, zone) <= at { // once it is over midnight a day has begun
+	for dayBegins(today+1, zone) <= at { // the first midnight starts the day
 		today++
 	}
 	first, next := today, today+1
@@ -50,12 +46,11 @@ func (p Period) At(at int64, zone *time.Location) (Interval, bool) {
 	return Interval{From: dayBegins(first, zone), Until: dayBegins(next, zone)}, true
 }
 
-// Days are counted from 1 January 1970, by what the calendar shows.
+// Days are local dates counted from 1 January 1970.
 const (
 	daySeconds = 24 * 60 * 60
 	monday     = 4 // 5 January 1970
-	// aheadSeconds is more than any zone was ever ahead of UTC: fifteen hours and some
-	// minutes, in Alaska before it was sold.
+	// aheadSeconds exceeds the largest historical UTC offset, just over 15 hours in Russian Alaska.
 	aheadSeconds = 16 * 60 * 60
 )
 
@@ -68,9 +63,8 @@ func dayOf(t time.Time) int64 {
 // mod is the remainder that is never negative.
 func mod(a, b int64) int64 { return (a%b + b) % b }
 
-// dayBegins returns the first instant at which the calendar of zone shows day or a
-// later one. It begins to look before any zone can have come there, and goes from
-// one change of the clocks to the next.
+// dayBegins returns the first instant at which the date in zone is day or later. It walks zone
+// transitions from the earliest possible start.
 func dayBegins(day int64, zone *time.Location) int64 {
 	midnight := day * daySeconds
 	t := time.Unix(midnight-aheadSeconds, 0).In(zone)
@@ -78,13 +72,13 @@ func dayBegins(day int64, zone *time.Location) int64 {
 		_, ahead := t.Zone()
 		since, until := t.ZoneBounds()
 		if !until.IsZero() && !until.After(t) {
-			// Where a rule stands in for a table, package time ends a leap year on the last
-			// day of it: TestLeapYearsHaveALastDay.
+			// For rule-based zones, ZoneBounds ends a leap year a day early. See
+			// TestLeapYearsHaveALastDay.
 			until = t.Add(daySeconds * time.Second)
 		}
 		begins := midnight - int64(ahead)
 		if !since.IsZero() {
-			begins = max(begins, since.Unix()) // the clocks went past midnight
+			begins = max(begins, since.Unix()) // midnight was skipped
 		}
 		if until.IsZero() || begins < until.Unix() {
 			return begins * 1000

@@ -7,13 +7,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// reader takes the fields of a stored form off the front of what is left. After the first
-// fault every read gives zero.
+// reader decodes binary fields. After the first error, reads return zero.
 type reader struct{ binread.Reader }
 
 func newReader(src []byte) reader { return reader{binread.New(src)} }
 
-// err says what was wrong, if anything was.
 func (r *reader) err() error {
 	if r.Ok() {
 		return nil
@@ -29,7 +27,7 @@ func (r *reader) flag() bool {
 	return b == 1
 }
 
-// number accepts one encoding of each: two of them would be two encodings of one discount (M6).
+// number rejects non-minimal varints, keeping encodings canonical (M6).
 func (r *reader) number() int64 {
 	was := r.Rest()
 	n := r.Uvarint()

@@ -2,8 +2,8 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// owed is what is to be paid for each line, and last for what no line names. It
-// adds up to TotalAmount also where the order's own amount is below its lines.
+// owed returns the amount due per line, followed by the unitemized amount. The sum is TotalAmount
+// even if the order amount is below its lines.
 func (r *Result) owed() []int64 {
 	named := int64(0)
 	r.parts = r.parts[:0]
@@ -24,8 +24,7 @@ func (r *Result) shares() []int64 {
 	return out
 }
 
-// recomputed evaluates the codes again for what the customer keeps. A card pays
-// no more than it did.
+// recomputed re-evaluates the codes on the retained items. No card pays more than it did.
 func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 	kept := due{make([]int64, len(sold.Lines)+1), make([]int64, len(s.Steps))}
 	order, some := s.keptOrder(sold, gone)
@@ -47,7 +46,7 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 				order.Items[line].Given = units
 			}
 			most := int64(coupon.AmountMax)
-			if step.Discount.OfGoods { // else who sends the free socks back gets the coat for nothing
+			if step.Discount.OfGoods { // otherwise returning the free socks would make the coat free
 				unwanted = again.addsUnwanted(step, gone)
 				most = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}
@@ -70,8 +69,8 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 	return kept
 }
 
-// addsUnwanted is what the units cost that the code of a step would add to the order now, and that the customer does not
-// have: a gift, or shipping, that came back.
+// addsUnwanted returns the cost of free units, such as a gift or shipping, that the step would add
+// again although they were returned.
 func (s *Stack) addsUnwanted(step *Step, gone *Refund) (cost int64) {
 	if step.Discount.Kind != Unit || s.Discount(step.Discount) != coupon.OK {
 		return 0
@@ -86,7 +85,7 @@ func (s *Stack) addsUnwanted(step *Step, gone *Refund) (cost int64) {
 	return max(cost, 0)
 }
 
-// given are the units of the order's lines that codes made free, but for those of one step.
+// given returns the free units per line, excluding one step.
 func (s *Sale) given(lines, except int) []int64 {
 	given := make([]int64, lines)
 	for i := range s.Steps {
@@ -99,9 +98,8 @@ func (s *Sale) given(lines, except int) []int64 {
 	return given
 }
 
-// keptOrder is the order as it would have been without what came back; some is
-// false when nothing is left. Of units that a code added to a line and units that
-// were ordered, the added ones come back first.
+// keptOrder returns the order without the returned items, and whether anything remains. Units added
+// by a code count as returned before ordered ones.
 func (s *Sale) keptOrder(sold *Result, gone *Refund) (order *Order, some bool) {
 	kept := *s.Order
 	kept.Items = append([]Item(nil), s.Order.Items...)
@@ -130,14 +128,13 @@ func (s *Sale) keptOrder(sold *Result, gone *Refund) (order *Order, some bool) {
 		kept.Amount += unnamed
 		some = some || unnamed > 0
 	}
-	if sold.InitialAmount > 0 { // earlier discounts, of which nothing else is known
+	if sold.InitialAmount > 0 { // prorate earlier discounts, whose details are unknown
 		kept.AlreadyDiscounted, _ = coupon.MulDivHalfUp(min(kept.AlreadyDiscounted, sold.InitialAmount), kept.Amount, sold.InitialAmount)
 	}
 	return &kept, some
 }
 
-// dearUnits is the price of units of a line that a code added, that the customer
-// keeps, and that the codes do not give him any more.
+// dearUnits returns the price of added units that the customer keeps but no longer earns.
 func dearUnits(sold, again *Result, i int, gone int64, items int) int64 {
 	line := &sold.Lines[i]
 	kept := line.Quantity - line.InitialQuantity - gone

@@ -6,19 +6,17 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// ShippingUnit is the unit type that Voucherify reserves for free shipping:
-// UNIT, one unit, ADD_MISSING_ITEMS. It needs no rule of its own here: a
-// shipping line of the order becomes free, or one is added and is free.
+// ShippingUnit is Voucherify's reserved unit type for free shipping (UNIT, one unit,
+// ADD_MISSING_ITEMS). As with any product, an existing line becomes free or a free one is added.
 const ShippingUnit = "prod_5h1pp1ng"
 
-// ShippingSource and ShippingName are the shop's id and the name of that product, which every
-// project knows.
+// ShippingSource and ShippingName are the source ID and name of the built-in shipping product.
 const (
 	ShippingSource = "5h1pp1ng"
 	ShippingName   = "Shipping"
 )
 
-// Ref names a product or SKU of the shop. The zero Ref names nothing.
+// Ref references a product or SKU. The zero Ref is empty.
 type Ref struct {
 	ID       string // the id in Scrip
 	SourceID string // the id in the shop
@@ -27,27 +25,26 @@ type Ref struct {
 	HasPrice bool
 }
 
-// Empty says whether the reference names nothing.
+// Empty reports whether the reference is zero.
 func (f *Ref) Empty() bool { return *f == Ref{} }
 
-// FreeUnits are units of one product that a Unit discount gives. A discount of
-// one product has them in its own fields, AddManyItems in Discount.Units.
+// FreeUnits describes the free units of one product. Single-product discounts hold these fields
+// inline; AddManyItems uses Discount.Units.
 type FreeUnits struct {
 	Effect   Effect // AddNewItems or AddMissingItems
 	UnitOff  int64  // units, 1 to coupon.AmountMax
 	UnitType string // the id of the product or SKU that is free
-	Product  Ref    // what is known of the product
-	SKU      Ref    // what is known of the SKU; if set, it decides which lines match
+	Product  Ref    // product details
+	SKU      Ref    // SKU details; if set, they select the lines
 
-	ofGoods bool // of a discount OfGoods
+	ofGoods bool // copied from Discount.OfGoods
 }
 
-// unit gives the free units that stand in the discount's own fields.
+// unit returns the discount's inline free units.
 func (d *Discount) unit() FreeUnits {
 	return FreeUnits{Effect: d.Effect, UnitOff: d.UnitOff, UnitType: d.UnitType, Product: d.Product, SKU: d.SKU}
 }
 
-// validateUnits checks what is given away, wherever it stands.
 func (d *Discount) validateUnits() error {
 	one := d.unit()
 	inPlace := one.UnitType != "" || one.UnitOff != 0 || !one.Product.Empty() || !one.SKU.Empty()

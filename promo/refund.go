@@ -2,54 +2,49 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Policy says what becomes of the discounts when a part of an order comes back.
+// Policy determines how discounts are treated in a partial return.
 //
-// A jacket for 6000 and two shirts for 2000 each were sold, and the jacket comes
-// back. The customer gets
+// For example, a jacket (6000) and two shirts (2000 each) are sold, and the jacket is returned:
 //
-//	                                     paid   Keep   Recompute
-//	with 20 % off                        8000   4800   4800
-//	with 1000 off                        9000   5400   6000   the shirts alone cost 3000
-//	with 20 % off for three paid units   8000   4800   4000   two shirts get nothing off
-//	with a card that paid 2500           7500   4500   6000   and 1500 on the card, or nothing
+//	                           paid  Keep  Recompute
+//	20 % off                   8000  4800  4800
+//	1000 off                   9000  5400  6000  the shirts alone cost 3000
+//	20 % off three paid units  8000  4800  4000  two shirts do not qualify
+//	card paid 2500             7500  4500  6000  the card gets 1500, or nothing
 type Policy uint8
 
 const (
-	// Keep leaves the discounts as they were computed: what was really paid for
-	// the units that come back is refunded, and a gift card gets back what it paid
-	// for them.
+	// Keep refunds what the customer and each gift card actually paid for the returned units.
 	Keep Policy = 1
-	// Recompute evaluates the codes again for what the customer keeps, and refunds
-	// the difference to what was paid. A code whose conditions are not met any more
-	// gives nothing; free units that it gave are then paid for, unless they come
-	// back too. The refund is never negative: nobody owes money for a return.
+	// Recompute re-evaluates the codes on the retained items and refunds the difference. A code
+	// that no longer qualifies lapses, and its free units are charged unless also returned. The
+	// refund is never negative.
 	Recompute Policy = 2
 )
 
-// Sale is an order that was paid for, as the record has it.
+// Sale is a paid order as recorded.
 type Sale struct {
 	Order    *Order
-	Steps    []Step // of the codes, in their order
+	Steps    []Step // in application order
 	Refunded Refund // the sum of all earlier refunds; zero for none
 
-	// Meets says whether what the customer keeps meets the rules of a step's code, as those before it left it. Nil: nobody
-	// asks. Only Recompute does.
+	// Meets reports whether the retained items, after earlier steps, meet a step's rules. Only
+	// Recompute uses it; nil skips the check.
 	Meets func(step int, kept *Goods) bool
 }
 
-// Refund is what one return gives back, or the sum of several.
+// Refund is the result of one return, or the sum of several.
 type Refund struct {
-	Units []int64 // that came back, for each line: also of those that a code added
-	Rest  bool    // what no line names came back, too: shipping that is refunded
+	Units []int64 // returned units per line, including added lines
+	Rest  bool    // the unitemized amount, such as shipping, is refunded
 
-	// Lines is the customer's money, for each line, and last for what no line names.
+	// Lines holds the customer's refund per line, followed by the unitemized amount.
 	Lines []int64
-	// Steps is what each code took off and takes off no more: what goes back to a
-	// gift card, or the part of a discount that lapsed.
+	// Steps holds, per code, the gift card refund or the lapsed discount.
 	Steps []int64
 }
 
-// Total is the customer's money.
+// Total returns the amount refunded to the customer.
 func (f *Refund) Total() (total int64) {
 	for _, n := range f.Lines {
 		total += n
@@ -63,13 +58,12 @@ func (f *Refund) Add(later *Refund) {
 	f.Rest = f.Rest || later.Rest
 }
 
-// Left is how many units of a line can still come back, after a sum of refunds of the sale
-// whose result is sold.
+// Left returns a line's returnable units, given the cumulative refund f and the sale's result.
 func (f *Refund) Left(sold *Result, line int) int64 {
 	return unitsOf(&sold.Lines[line]) - at(f.Units, line)
 }
 
-// IsAll reports that nothing of the sale whose result is sold is left to come back.
+// IsAll reports whether the cumulative refund f covers the entire sale.
 func (f *Refund) IsAll(sold *Result) bool {
 	unnamed := sold.Amount
 	for i := range sold.Lines {
@@ -81,7 +75,7 @@ func (f *Refund) IsAll(sold *Result) bool {
 	return f.Rest || unnamed <= 0
 }
 
-// Since is what f has more than an earlier sum of refunds of the same sale.
+// Since returns f minus an earlier cumulative refund of the same sale.
 func (f *Refund) Since(earlier *Refund) Refund {
 	less := func(a, b []int64) []int64 {
 		rest := append([]int64(nil), a...)
@@ -94,7 +88,7 @@ func (f *Refund) Since(earlier *Refund) Refund {
 		Lines: less(f.Lines, earlier.Lines), Steps: less(f.Steps, earlier.Steps)}
 }
 
-// added gives a + b; the shorter ends in zeros.
+// added returns a + b elementwise, padding with zeros.
 func added(a, b []int64) []int64 {
 	sum := make([]int64, max(len(a), len(b)))
 	copy(sum, a)
@@ -104,11 +98,10 @@ func added(a, b []int64) []int64 {
 	return sum
 }
 
-// Refund says what goes back when some units of each line do, and with rest what
-// no line names. Once everything came back, all refunds together are what was
-// paid, in whatever order and by whatever policies (M8). It changes nothing.
-// InvalidRollback refuses more units than the customer has, and what no line names
-// for a second time; InvalidAmount says that steps and order do not belong together.
+// Refund computes the refund for the given units per line and, if rest is set, the unitemized
+// amount. It does not modify s. Once everything is returned, refunds add up to the amount paid, in
+// any order and under any policies (M8). It returns InvalidRollback for excess units or a repeated
+// rest, and InvalidAmount if the steps do not match the order.
 func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.Outcome) {
 	var sold Result
 	if refusal := Replay(s.Order, s.Steps, &sold); refusal != coupon.OK {
@@ -138,16 +131,15 @@ func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.O
 	return f, coupon.OK
 }
 
-// due is what a customer has to have paid for what he keeps: for each line, and
-// last for what no line names, and what each code takes off.
+// due holds the amounts for retained items: the customer's payment per line, followed by the
+// unitemized amount, and each code's share.
 type due struct{ lines, steps []int64 }
 
-// giveBack gives what was paid and not refunded yet, less what is due. A line that
-// became dearer takes from the refund of the others.
+// giveBack refunds the amount paid, less earlier refunds and the retained amounts. A line whose
+// price rose reduces the others' refund.
 //
-// Earlier returns, by another policy, may have given the customer or a card more than
-// this one would have left them. That is taken from what the cards get, the last one
-// first, and then from the customer: or what is kept would not be paid for.
+// Earlier returns under another policy may have over-refunded. The excess is recovered from card
+// refunds, last first, and then from the customer's, so that retained items stay paid for.
 func (s *Sale) giveBack(f *Refund, paid []int64, kept *due) {
 	r := s.shares()
 	var total int64
@@ -176,8 +168,8 @@ func (s *Sale) giveBack(f *Refund, paid []int64, kept *due) {
 	s.leaveUnpaid(f, max(0, owed-max(0, total)))
 }
 
-// leaveUnpaid has discounts keep what the customer would have to pay for what she keeps, and is not asked for: the shop
-// still gives it, so no budget gets it back. Discounts of v1.1.0 lapse all the same.
+// leaveUnpaid leaves an uncollected shortfall in the discounts, so that budgets are not credited
+// for value the shop still grants. v1.1.0 discounts lapse regardless.
 func (s *Sale) leaveUnpaid(f *Refund, unpaid int64) {
 	for i := len(s.Steps) - 1; i >= 0; i-- {
 		if d := s.Steps[i].Discount; d != nil && d.OfGoods {
@@ -188,8 +180,7 @@ func (s *Sale) leaveUnpaid(f *Refund, unpaid int64) {
 	}
 }
 
-// keeping takes from each line, and from each code's share of it, the part that
-// came back.
+// keeping prorates each line and each code's share to the retained units.
 func (s *Sale) keeping(sold *Result, gone *Refund) due {
 	kept := due{sold.owed(), make([]int64, len(s.Steps))}
 	for i := range sold.Lines {
@@ -213,9 +204,8 @@ func (s *Sale) keeping(sold *Result, gone *Refund) due {
 	return kept
 }
 
-// leaveOther corrects what Keep leaves, after returns that left the customer another sum for what she had kept than Keep
-// would have: by Recompute, or in whole coins. That sum is then what she and her cards paid for it, and what comes back has
-// its part of it.
+// leaveOther corrects the Keep amounts if earlier returns diverged from them through Recompute or
+// cash rounding. It prorates what the customer and cards have actually paid.
 func (s *Sale) leaveOther(sold *Result, gone *Refund, owed []int64, kept *due) {
 	if gone.IsAll(sold) {
 		return
@@ -256,7 +246,7 @@ func (s *Sale) leaveOther(sold *Result, gone *Refund, owed []int64, kept *due) {
 	s.spread(r.parts[0].off, kept.lines)
 }
 
-// paidOf is what the customer and the cards paid of what is due.
+// paidOf returns the part of d paid by the customer and cards.
 func (s *Sale) paidOf(d *due) (paid int64) {
 	for _, n := range d.lines {
 		paid += n
@@ -269,7 +259,7 @@ func (s *Sale) paidOf(d *due) (paid int64) {
 	return paid
 }
 
-// spread has amounts add up to whole, in the proportions that they have; the last gets it where they have none.
+// spread scales amounts to add up to whole. If all are zero, the last gets everything.
 func (s *Sale) spread(whole int64, amounts []int64) {
 	r := s.shares()
 	for _, n := range amounts {
@@ -283,7 +273,7 @@ func (s *Sale) spread(whole int64, amounts []int64) {
 	amounts[len(amounts)-1] += whole
 }
 
-// shareKept is what of an amount falls on goods that are kept, where after of before does.
+// shareKept returns amount × after / before, rounded half up.
 func shareKept(amount, after, before int64) int64 {
 	if after == before {
 		return amount
@@ -295,7 +285,7 @@ func shareKept(amount, after, before int64) int64 {
 	return share
 }
 
-// partOf is the part of an amount of a line that falls on some of its units.
+// partOf prorates a line amount to some of its units.
 func partOf(amount, units int64, line *Line) int64 {
 	part, ok := coupon.MulDivHalfUp(amount, units, unitsOf(line))
 	if !ok {
@@ -304,11 +294,10 @@ func partOf(amount, units int64, line *Line) int64 {
 	return part
 }
 
-// unitsOf is how many units of a line can come back. One that counts none comes
-// back as a whole.
+// unitsOf returns a line's returnable units. A quantity of 0 counts as 1.
 func unitsOf(line *Line) int64 { return max(1, line.Quantity) }
 
-// at reads a list that ends in zeros.
+// at returns list[i], or 0 past the end.
 func at(list []int64, i int) int64 {
 	if i < len(list) {
 		return list[i]

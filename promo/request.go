@@ -89,8 +89,8 @@ func readRef(w *wire.ItemProduct, name string) Ref {
 	return r
 }
 
-// Shown returns what answers show. Clients tell free shipping by the id or the name of its
-// product, so that these are there whoever made the discount.
+// Shown returns the response form. It fills in the shipping product, by which clients recognize
+// free shipping.
 func (d *Discount) Shown() *wire.Discount {
 	out := d.Wire()
 	if d.UnitType == ShippingUnit && out.Product.IsZero() {
@@ -99,7 +99,7 @@ func (d *Discount) Shown() *wire.Discount {
 	return out
 }
 
-// Wire returns the request that makes the same discount again.
+// Wire returns the request form, the inverse of FromRequest.
 func (d *Discount) Wire() *wire.Discount {
 	out := &wire.Discount{Type: d.Kind.String(), Effect: d.Effect.String(),
 		AmountLimit: showLimit(d.AmountLimit), AggregatedAmountLimit: showLimit(d.AggregatedAmountLimit),
@@ -148,7 +148,7 @@ func showLimit(limit int64) wire.Opt[int64] {
 	return wire.Some(limit)
 }
 
-// ShownTargets are targets as answers list them.
+// ShownTargets converts targets to their response form.
 func ShownTargets(targets []Target) (out []wire.DiscountTarget) {
 	for i := range targets {
 		t := &targets[i]

@@ -1,15 +1,13 @@
 package promo
 
-// Result is what an evaluation says about an order. The names are those of the
-// API's order object. Keep one for each goroutine and hand it to evaluation
-// after evaluation: its slices are reused, and nothing is allocated once they
-// are long enough. After a refusal it is empty.
+// Result is an evaluated order, with the API's field names. Reuse one per goroutine to avoid
+// allocation. It is empty after a decline.
 type Result struct {
 	// HasOrder is false where there was no order; the amounts of the order are
 	// then unknown, not zero.
 	HasOrder bool
 
-	InitialAmount int64 // the order as it came
+	InitialAmount int64 // original amount
 	Amount        int64 // with the units that were added
 
 	DiscountAmount      int64 // off the order as a whole, earlier discounts included
@@ -20,15 +18,13 @@ type Result struct {
 	ItemsAppliedDiscountAmount int64 // off single items, by this evaluation
 	TotalAppliedDiscountAmount int64 // both
 
-	TotalAmount int64 // Amount − TotalDiscountAmount: what is left to pay, the base of the next discount
+	TotalAmount int64 // Amount − TotalDiscountAmount, the base of the next discount
 
-	// UnitemisedDiscount is the share of AppliedDiscountAmount that falls on
-	// the part of Amount that no line names. With it the lines add up (M2).
+	// UnitemisedDiscount is the share of AppliedDiscountAmount that belongs to no line (M2).
 	UnitemisedDiscount int64
 
-	// GiftMaximum is the most that a gift card may pay here, whatever its
-	// balance: what is left to pay, or the credits that were asked for if they
-	// are fewer. Apply takes min(balance, GiftMaximum).
+	// GiftMaximum is the lesser of the remaining total and the requested credits. Apply debits
+	// min(balance, GiftMaximum).
 	GiftMaximum int64
 
 	// Lines has one Line for each item of the order, in its order, then one for
@@ -37,50 +33,48 @@ type Result struct {
 	// Added are units that the discount put into the order as lines of their own.
 	Added []Item
 
-	// Holds is the interval in which this result stays true. A discount alone
-	// holds always; the caller intersects it with start and expiry.
+	// Holds is the result's validity interval. It is unbounded until the caller intersects it with
+	// start and expiration.
 	Holds Interval
 
-	coin       int64  // the smallest amount that the present discount takes off, see coin.go; 0 or 1: any
-	rounds     bool   // split gives whole coins, whatever the weights
+	coin       int64  // cash rounding unit (coin.go); 0 or 1 for none
+	rounds     bool   // allocate whole coins regardless of the weights
 	earlier    []Step // the steps before the discount that is being applied
 	parts      []part // scratch of split
 	remainders []remainder
 }
 
-// Line is what a result says about one line of the order.
+// Line is the result for one order line.
 type Line struct {
 	Quantity         int64 // with added units
-	InitialQuantity  int64 // as the order came
+	InitialQuantity  int64 // as ordered
 	DiscountQuantity int64 // units that are free
 
 	Amount         int64 // with added units
-	InitialAmount  int64 // as the order came
-	DiscountAmount int64 // off this line by itself
+	InitialAmount  int64 // as ordered
+	DiscountAmount int64 // line-level discount
 	OrderShare     int64 // this line's share of AppliedDiscountAmount
 }
 
-// SubtotalAmount is what the line costs after its own discount. It is the
-// API's subtotal_amount: shares of the order's discount are not in it.
+// SubtotalAmount returns the amount after line-level discounts only, the API's subtotal_amount.
 func (l *Line) SubtotalAmount() int64 { return l.Amount - l.DiscountAmount }
 
-// TotalDiscountAmount is all that is taken off the line.
+// TotalDiscountAmount returns the line's own discount plus its order share.
 func (l *Line) TotalDiscountAmount() int64 { return l.DiscountAmount + l.OrderShare }
 
-// TotalAmount is what is left to pay for the line.
+// TotalAmount returns the amount due for the line.
 func (l *Line) TotalAmount() int64 { return l.Amount - l.TotalDiscountAmount() }
 
 // reset empties r and keeps its memory.
 func (r *Result) reset() {
-	clear(r.Added) // let go of the strings of the last order
+	clear(r.Added) // release the last order's strings
 	*r = Result{
 		Lines: r.Lines[:0], Added: r.Added[:0], parts: r.parts[:0], remainders: r.remainders[:0],
 		Holds: Always(),
 	}
 }
 
-// item is what the line with that index is of: an item of the order, or one that
-// was added.
+// item returns the ordered or added item for a line index.
 func (r *Result) item(o *Order, line int) *Item {
 	if line < len(o.Items) {
 		return &o.Items[line]
@@ -88,8 +82,8 @@ func (r *Result) item(o *Order, line int) *Item {
 	return &r.Added[line-len(o.Items)]
 }
 
-// take writes into the totals what was taken off the order as a whole and off
-// single lines. Both together are at most TotalAmount.
+// take adds order-level and item-level discounts to the totals. Their sum must not exceed
+// TotalAmount.
 func (r *Result) take(order, items int64) {
 	r.DiscountAmount += order
 	r.ItemsDiscountAmount += items

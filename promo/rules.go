@@ -7,52 +7,50 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Rules are a validation rule of the API as it is evaluated: conditions on the order and
-// on the redemption, joined by logic. They never change, and any number of goroutines may
-// ask them.
+// Rules is a compiled validation rule: conditions joined by a logic expression. It is immutable and
+// safe for concurrent use.
 type Rules struct {
 	conditions []condition
 	limits     []RuleLimit
 	logic      logic
-	words      string // of the logic, for a person
+	words      string // source of the logic expression
 	scope      *Scope // nil: all lines
 }
 
-// RuleRequest is what rules read of a request.
+// RuleRequest is the input to rule evaluation.
 type RuleRequest struct {
-	Order *wire.Order // nil: there is none
+	Order *wire.Order // may be nil
 	Items []Item      // its lines
-	// Amount, InitialAmount and TotalAmount are those of Result. Unpriced says why they are
-	// not known: MissingOrder, MissingAmount or CurrencyMismatch. It is OK when they are.
+	// Amount, InitialAmount and TotalAmount are as in Result. Unpriced is OK if they are known, and
+	// otherwise MissingOrder, MissingAmount or CurrencyMismatch.
 	Amount, InitialAmount, TotalAmount int64
 	Unpriced                           coupon.Outcome
 	Metadata                           wire.Raw // of the redemption
-	Event                              wire.Raw // metadata of the custom event; nil: it is about none
-	AccessKey                          []string // the names of the caller's key
-	// Languages are those in which the caller wants to be told, the best first.
+	Event                              wire.Raw // custom event metadata; nil without an event
+	AccessKey                          []string // names of the caller's API key
+	// Languages lists the message languages, preferred first.
 	Languages []string
-	// Now is the instant for which the rules are asked, in unix milliseconds, and Zone whose
-	// clocks they mean.
+	// Now is the evaluation time in Unix milliseconds, interpreted in Zone.
 	Now  int64
 	Zone *time.Location
 	// UTCBounds makes $after and $before read dates without a time as UTC days.
 	UTCBounds bool
-	// Context knows what the request does not say. Without one nothing of that is known.
+	// Context supplies stored data. If nil, that data is unknown.
 	Context RuleContext
 	// Room has an entry for each of Rules.Limits.
 	Room []RuleRoom
-	// OfGoods has conditions mean goods that were bought: the amounts and Items are those of Goods.
+	// OfGoods restricts conditions to purchased merchandise. The amounts and Items then come from
+	// Goods.
 	OfGoods bool
-	// AnyOrder and AnyCustomer leave out what rules ask of the order, or of the customer.
+	// AnyOrder and AnyCustomer skip order and customer conditions.
 	AnyOrder, AnyCustomer bool
-	// AnySale goes with AnyOrder. It leaves out when, by whom and with which metadata the code is redeemed.
+	// AnySale, with AnyOrder, also skips conditions on the redemption's time, caller and metadata.
 	AnySale bool
-	// FirstOrder is what is supposed of any customer; absent leaves that out, too.
+	// FirstOrder, if set, is the assumed result of first-order checks.
 	FirstOrder wire.Opt[bool]
-	// OrderAlone leaves out all but what rules ask of the order: the rest was answered when it was redeemed.
+	// OrderAlone evaluates only order conditions. The rest were checked at redemption.
 	OrderAlone bool
-	// HideCustomer and HideMetadata have words about the rules leave out what the customer is like, and what the shop has
-	// written beside the order.
+	// HideCustomer and HideMetadata redact customer data and shop metadata from messages.
 	HideCustomer, HideMetadata bool
 
 	same       Interval // see Same; zero is always
@@ -61,28 +59,27 @@ type RuleRequest struct {
 	demand     Demand // see Demand
 }
 
-// RuleContext knows of a request what stands elsewhere. It is asked by the rules that need it,
-// so that the others cost nothing.
+// RuleContext provides stored data lazily, so rules that do not need it pay nothing.
 type RuleContext interface {
-	// Customer is the customer of the request with what is stored, and when this one came
-	// into being, in unix milliseconds. Nil: the request names nobody.
+	// Customer returns the request's customer merged with stored data, or nil, and their creation
+	// time in Unix milliseconds.
 	Customer() (c *wire.Customer, created int64)
-	// Past is what the customer ordered before.
+	// Past returns the customer's order history.
 	Past() Past
 	// InSegment reports whether the customer is in a segment, which is named by id or name.
 	InSegment(segment string) (in, known bool)
-	// IsHolder reports whether the code was given to the customer.
+	// IsHolder reports whether the customer owns the code.
 	IsHolder() bool
 	// InCollection reports whether the product or SKU of a line of the order is in a
 	// collection, which is named by id or name.
 	InCollection(collection string, line int) (in, known bool)
-	// IsCollection reports whether a text is the name of a collection, and of no product or SKU.
+	// IsCollection reports whether text names a collection and no product or SKU.
 	IsCollection(text string) bool
-	// Product is what is known of the product or SKU of a line.
+	// Product returns catalog data for a line's product or SKU.
 	Product(line int) (metadata wire.Raw, price int64, priced bool)
 }
 
-// Same is the time around Now in which the rules that were asked give the same answers.
+// Same returns the interval around Now in which the evaluated rules give the same results.
 func (q *RuleRequest) Same() Interval {
 	if q.same == (Interval{}) {
 		return Always()
@@ -90,23 +87,23 @@ func (q *RuleRequest) Same() Interval {
 	return q.same
 }
 
-// Unanswered reports that the refusal is for want of an answer: the request names all that is
-// asked for, and still nobody can say whether the rule is met.
+// Unanswered reports whether the decline came from a condition that was indeterminate despite a
+// complete request.
 func (q *RuleRequest) Unanswered() bool { return q.unanswered }
 
-// Broken is the key of the rule that refused.
+// Broken returns the key of the failed condition.
 func (q *RuleRequest) Broken() string { return q.broken }
 
-// Demand is what a shopper may hear of the rule that refused.
+// Demand holds the shopper-visible details of a failed condition.
 type Demand struct {
-	Message string // the rule's own; "" for none
-	Least   int64  // the smallest amount of an order that meets it; 0 where it wants something else
+	Message string // custom message, if any
+	Least   int64  // minimum order amount, or 0 for other conditions
 }
 
-// Demand is that of the rule that refused.
+// Demand returns the details of the failed condition.
 func (q *RuleRequest) Demand() Demand { return q.demand }
 
-// least is the smallest amount that meets a condition on the amount, if the order costs less; else 0.
+// least returns the required minimum amount if the order is below it, or 0.
 func (c *condition) least(q *RuleRequest) (least int64) {
 	if c.subject > orderTotalAmount || c.unknown(q) != coupon.OK {
 		return 0
@@ -127,7 +124,7 @@ func (c *condition) least(q *RuleRequest) (least int64) {
 
 func (q *RuleRequest) narrow(same Interval) { q.same = q.Same().Intersect(same) }
 
-// today is the day of Now, and the answer holds for that day.
+// today returns the local time and limits the result's validity to that day.
 func (q *RuleRequest) today() time.Time {
 	day, _ := Day.At(q.Now, q.zone())
 	q.narrow(day)
@@ -141,9 +138,7 @@ func (q *RuleRequest) zone() *time.Location {
 	return q.Zone
 }
 
-// verdict is what is known of a condition. With these numbers min is "and", max is "or"
-// and the minus sign is "not" in the logic of three values by Kleene: what is not known
-// can neither be met nor be denied.
+// verdict is a Kleene truth value: min is "and", max is "or", and negation is "not".
 type verdict int8
 
 const (
@@ -161,23 +156,23 @@ func verdictOf(met bool) verdict {
 
 // condition is one rule of Rules.
 type condition struct {
-	key      string // by which the logic names it; 2.1 is rule 1 within rule 2
+	key      string // name in the logic; 2.1 is rule 1 within rule 2
 	name     string // of the rule in the API
 	subject  subject
-	property string     // a key of metadata, or a field of the customer
-	lines    lineQuery  // that it is about
-	every    bool       // of the lines that count, not just one of them
-	none     bool       // not one of them
-	tests    []test     // of the number or of the metadata; all must be met
-	dates    []dateTest // the same, of dates by the calendar
+	property string // a key of metadata, or a field of the customer
+	lines    lineQuery
+	every    bool       // all selected lines must match
+	none     bool       // no selected line may match
+	tests    []test     // all must pass
+	dates    []dateTest // all must pass
 	clock    []clockTest
 	segments []string
 	except   bool    // the customer is in none of the segments
-	limit    int     // the place among Rules.limits
-	message  Message // for who is refused by it
+	limit    int     // index into Rules.limits
+	message  Message // decline message
 }
 
-// subject is what a condition is about.
+// subject is the value that a condition tests.
 type subject uint8
 
 const (
@@ -196,13 +191,13 @@ const (
 	customerMetadata
 	customerAge
 	customerSegment
-	customerPast  // what the customer ordered before
-	customerHolds // whether the code was given to the customer
+	customerPast  // order history
+	customerHolds // whether the customer owns the code
 	redemptionMetadata
 	eventMetadata // of the custom event that earns points
 	redemptionKey
-	redemptionTime // when it happens
-	takenLimit     // what was taken of a limit
+	redemptionTime
+	takenLimit // usage of a limit
 )
 
 func (s subject) isMetadata() bool {
@@ -214,8 +209,7 @@ func (s subject) ofOrder() bool      { return s <= productMetadata }
 func (s subject) ofCustomer() bool   { return s >= customerField && s <= customerHolds }
 func (s subject) ofRedemption() bool { return s >= redemptionMetadata }
 
-// Check returns OK when the request meets the rules. Otherwise it returns the refusal, and
-// what the rules have to say about it.
+// Check returns OK if the request meets the rules, and otherwise the decline reason and details.
 func (r *Rules) Check(q *RuleRequest) (refusal coupon.Outcome, details string) {
 	if r.mayMeet(q) {
 		return coupon.OK, ""
@@ -246,7 +240,7 @@ func (r *Rules) Check(q *RuleRequest) (refusal coupon.Outcome, details string) {
 	return refusal, c.name + " is " + c.found(q) + "; expected: " + wanted
 }
 
-// RuleCheck is what became of one condition, in words.
+// RuleCheck describes the result of one condition.
 type RuleCheck struct {
 	Key, Name     string
 	Met, Known    bool
@@ -267,10 +261,10 @@ func (r *Rules) Explain(q *RuleRequest, visit func(RuleCheck)) {
 	}
 }
 
-// Logic is how the conditions are joined, by their keys.
+// Logic returns the expression that joins the condition keys.
 func (r *Rules) Logic() string { return r.words }
 
-// unknown says why the condition cannot be answered: OK when it can.
+// unknown returns why c cannot be evaluated, or OK.
 func (c *condition) unknown(q *RuleRequest) coupon.Outcome {
 	switch {
 	case c.subject.ofCustomer():
@@ -299,7 +293,6 @@ func (c *condition) unknown(q *RuleRequest) coupon.Outcome {
 	return coupon.OK
 }
 
-// verdict answers the condition.
 func (c *condition) verdict(q *RuleRequest) verdict {
 	switch {
 	case q.supposes(c):
@@ -328,13 +321,13 @@ func (c *condition) amount(q *RuleRequest) int64 {
 	return q.Amount
 }
 
-// meetsMember asks the member of metadata that the condition is about.
+// meetsMember tests the metadata member c.property.
 func (c *condition) meetsMember(q *RuleRequest, metadata wire.Raw) bool {
 	value, _ := metadata.Field(c.property)
 	return c.meetsValue(q, value)
 }
 
-// meetsValue asks a value as canonical JSON; empty where there is none.
+// meetsValue tests a canonical JSON value, which is empty if absent.
 func (c *condition) meetsValue(q *RuleRequest, value []byte) bool {
 	for i := range c.tests {
 		if !c.tests[i].meets(boundsZone(q.zone(), q.UTCBounds), value) {

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// customer is who the request is about, nil for nobody.
+// customer returns the request's customer, or nil.
 func (q *RuleRequest) customer() (c *wire.Customer, created int64) {
 	if q.Context == nil {
 		return nil, 0
@@ -17,7 +17,7 @@ func (q *RuleRequest) customer() (c *wire.Customer, created int64) {
 	return q.Context.Customer()
 }
 
-// aboutCustomer answers a condition on the customer, whom the request names.
+// aboutCustomer evaluates a condition on an identified customer.
 func (c *condition) aboutCustomer(q *RuleRequest) verdict {
 	who, created := q.customer()
 	switch c.subject {
@@ -33,7 +33,7 @@ func (c *condition) aboutCustomer(q *RuleRequest) verdict {
 		return verdictOf(q.Context.IsHolder() != c.except)
 	case customerSegment:
 		v := isNotMet
-		q.today() // who belongs to a segment may change with the day
+		q.today() // segment membership can change daily
 		for _, segment := range c.segments {
 			in, known := q.Context.InSegment(segment)
 			if !known {
@@ -56,7 +56,7 @@ func (c *condition) aboutCustomer(q *RuleRequest) verdict {
 	return verdictOf(c.meetsValue(q, customerValue(who, created, c.property)))
 }
 
-// What a rule on the customer's past is about.
+// Properties of order history conditions.
 const (
 	pastFirst       = "first order"
 	pastOrders      = "orders"
@@ -64,7 +64,7 @@ const (
 	pastRedemptions = "redemptions"
 )
 
-// past is what the customer has of it. Whom nobody could recognise is not new for that.
+// past returns the tested history value. An unidentifiable customer is unknown, not new.
 func (c *condition) past(q *RuleRequest) (n int64, known bool) {
 	if q.supposes(c) {
 		if !q.FirstOrder.Value {
@@ -82,8 +82,7 @@ func (c *condition) past(q *RuleRequest) (n int64, known bool) {
 	return n, !past.Nobody
 }
 
-// yearsBetween is how old somebody is. Who was born on 29 February has the birthday on 1 March
-// in other years, as in filter_date.go.
+// yearsBetween returns an age. As in filter_date.go, 29 February falls on 1 March in common years.
 func yearsBetween(born, today time.Time) int64 {
 	years := int64(today.Year() - born.Year())
 	if today.Before(time.Date(today.Year(), born.Month(), born.Day(), 0, 0, 0, 0, time.UTC)) {
@@ -92,7 +91,7 @@ func yearsBetween(born, today time.Time) int64 {
 	return years
 }
 
-// customerRuleFields are the rules on fields of the profile, by what follows "customer.".
+// customerRuleFields maps the names after "customer." to profile fields.
 var customerRuleFields = map[string]func(*wire.Customer) string{
 	"name": func(c *wire.Customer) string { return c.Name }, "description": func(c *wire.Customer) string { return c.Description },
 	"email": func(c *wire.Customer) string { return strings.ToLower(c.Email) }, "phone": func(c *wire.Customer) string { return c.Phone },
@@ -103,7 +102,7 @@ var customerRuleFields = map[string]func(*wire.Customer) string{
 	"address.line_1": func(c *wire.Customer) string { return c.Address.Line1 }, "address.line_2": func(c *wire.Customer) string { return c.Address.Line2 },
 }
 
-// customerValue is a field of the profile as JSON, empty where there is none.
+// customerValue returns a profile field as JSON, or nil if unset.
 func customerValue(c *wire.Customer, created int64, field string) []byte {
 	text := ""
 	if field == "created_at" {

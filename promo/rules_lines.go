@@ -11,13 +11,13 @@ import (
 type lineSet struct {
 	targets     []Target
 	collections []string
-	// texts stand among targets, too: what they name is only known with the catalog.
+	// texts are also in targets. Only the catalog can determine whether they are collections.
 	texts []string
 }
 
 func (s *lineSet) isEmpty() bool { return len(s.targets)+len(s.collections) == 0 }
 
-// in is the set as the catalog of a request understands it.
+// in resolves the set against the request's catalog.
 func (s lineSet) in(q *RuleRequest) lineSet {
 	if q.Context == nil {
 		return s
@@ -30,7 +30,7 @@ func (s lineSet) in(q *RuleRequest) lineSet {
 	return s
 }
 
-// has reports whether one of them names a line. An empty set names every line.
+// has reports whether the set matches a line. An empty set matches all.
 func (s *lineSet) has(q *RuleRequest, i int) verdict {
 	if anyMatches(s.targets, &q.Items[i]) && (len(s.targets) > 0 || len(s.collections) == 0) {
 		return isMet
@@ -46,7 +46,7 @@ func (q *RuleRequest) inCollection(collection string, line int) verdict {
 	if q.Context == nil {
 		return isOpen
 	}
-	q.today() // what belongs to a collection may change with the day
+	q.today() // collection membership can change daily
 	in, known := q.Context.InCollection(collection, line)
 	if !known {
 		return isOpen
@@ -54,15 +54,15 @@ func (q *RuleRequest) inCollection(collection string, line int) verdict {
 	return verdictOf(in)
 }
 
-// lineQuery says which lines of an order a condition is about.
+// lineQuery selects the order lines for a condition.
 type lineQuery struct {
 	among  lineSet
-	except bool       // those that are not among them
-	from   lineSet    // and, in any case, only those that are among these
-	price  extreme    // of those again
-	meet   *condition // and only those that meet this one
+	except bool       // negates among
+	from   lineSet    // further restriction, never negated
+	price  extreme    // price extreme within from
+	meet   *condition // enclosing condition that lines must meet
 
-	paidOnly bool // a purchase condition, which ignores free goods
+	paidOnly bool // a purchase condition, which ignores free items
 }
 
 // units returns the number of units of a line that the condition sees.
@@ -73,7 +73,7 @@ func (l *lineQuery) units(it *Item) int64 {
 	return it.Quantity
 }
 
-// extreme picks lines by the price of one unit. Where several have the lowest, it is all of them.
+// extreme selects lines by unit price, including all ties.
 type extreme int8
 
 const (
@@ -87,7 +87,7 @@ type choice struct {
 	lineQuery
 	q     *RuleRequest
 	best  int  // a line with the extreme price
-	known bool // the prices of all lines that compete
+	known bool // all candidate lines are priced
 }
 
 func (l *lineQuery) of(q *RuleRequest) choice {
@@ -112,8 +112,8 @@ func (l *lineQuery) of(q *RuleRequest) choice {
 	return c
 }
 
-// isMeant reports a line that a condition may be about at all. Where goods are meant, that is what was bought, and
-// shipping and fees by name.
+// isMeant reports whether a line is a candidate. With OfGoods, that means purchased merchandise, or
+// explicitly named shipping and fees.
 func (c *choice) isMeant(i int) bool {
 	it := &c.q.Items[i]
 	switch {
@@ -127,7 +127,7 @@ func (c *choice) isMeant(i int) bool {
 	return it.role() == RoleGoods || !c.except && !c.among.isEmpty() && c.among.has(c.q, i) == isMet || !c.from.isEmpty() && c.from.has(c.q, i) == isMet
 }
 
-// counts reports whether the condition is about a line.
+// counts reports whether the query selects a line.
 func (c *choice) counts(i int) verdict {
 	v := c.among.has(c.q, i)
 	if c.except {
@@ -165,7 +165,7 @@ func (q *RuleRequest) comparePrices(i, k int) int {
 	return cmp.Or(cmp.Compare(high, otherHigh), cmp.Compare(low, otherLow))
 }
 
-// price is that of the request, else the product's own.
+// price returns the request's price, or else the catalog's.
 func (q *RuleRequest) price(i int) (int64, bool) {
 	if it := &q.Items[i]; it.HasPrice || q.Context == nil {
 		return it.Price, it.HasPrice
@@ -174,8 +174,7 @@ func (q *RuleRequest) price(i int) (int64, bool) {
 	return price, priced
 }
 
-// aboutLines answers a condition on lines. An order without them may have anything in it: what
-// is asked of them stays open, and refuses.
+// aboutLines evaluates a line condition. Without lines the result is unknown, which declines.
 func (c *condition) aboutLines(q *RuleRequest) verdict {
 	if len(q.Items) == 0 {
 		return isOpen
@@ -216,7 +215,6 @@ func (c *condition) aboutLines(q *RuleRequest) verdict {
 	return one
 }
 
-// line asks one line.
 func (c *condition) line(q *RuleRequest, i int) verdict {
 	switch c.subject {
 	case linePrice:
@@ -233,8 +231,8 @@ func (c *condition) line(q *RuleRequest, i int) verdict {
 	return verdictOf(c.meetsMember(q, q.Order.Items[i].Metadata))
 }
 
-// productMember is a member of the metadata of a line's product or SKU. What the request says
-// goes before what is stored.
+// productMember returns a metadata value of a line's product or SKU. Request values override stored
+// ones.
 func (q *RuleRequest) productMember(i int, name string) []byte {
 	it := &q.Order.Items[i]
 	if value, ok := it.Metadata.Field(name); ok && q.OfGoods {

@@ -10,7 +10,7 @@ import (
 // logic is a node of the expression that joins conditions.
 type logic struct {
 	join  join
-	leaf  int // of isCondition: its index
+	leaf  int // condition index, for isCondition
 	parts []logic
 }
 
@@ -21,7 +21,7 @@ const (
 	joinAnd
 	joinOr
 	joinNot
-	always // of rules that have a scope and no condition
+	always // for rules with a scope and no conditions
 )
 
 // verdict evaluates an expression.
@@ -48,7 +48,7 @@ func (r *Rules) verdict(l *logic, q *RuleRequest) verdict {
 	return v
 }
 
-// blame finds the first condition that keeps an expression from being what it should be.
+// blame returns the first condition that prevents l from having the wanted value.
 func (r *Rules) blame(l *logic, q *RuleRequest, should verdict) (leaf int, wanted verdict) {
 	switch l.join {
 	case isCondition:
@@ -57,7 +57,7 @@ func (r *Rules) blame(l *logic, q *RuleRequest, should verdict) (leaf int, wante
 		return r.blame(&l.parts[0], q, -should)
 	}
 	for i := range l.parts {
-		// With AnySale what is open was not asked, and would hide what is not met behind it.
+		// With AnySale, unknown means skipped and must not mask a later failure.
 		if v := r.verdict(&l.parts[i], q); v != should && (v != isOpen || !q.AnySale) {
 			return r.blame(&l.parts[i], q, should)
 		}
@@ -65,8 +65,7 @@ func (r *Rules) blame(l *logic, q *RuleRequest, should verdict) (leaf int, wante
 	return r.blame(&l.parts[0], q, should)
 }
 
-// logicReader reads an expression such as "1 and (2 or not 3)". "not" binds closest, then
-// "and".
+// logicReader parses an expression such as "1 and (2 or not 3)". "not" binds tightest, then "and".
 type logicReader struct {
 	field string
 	words []string
@@ -95,7 +94,7 @@ func (r *logicReader) takes(word string) bool {
 	return true
 }
 
-// joined reads parts with "or", or with "and", between them.
+// joined parses operands joined by one operator.
 func (r *logicReader) joined(by join) (logic, error) {
 	word, part := "or", func() (logic, error) { return r.joined(joinAnd) }
 	if by == joinAnd {
@@ -118,7 +117,7 @@ func (r *logicReader) joined(by join) (logic, error) {
 	return l, nil
 }
 
-// single reads a key, an expression in brackets, or what "not" is said of.
+// single parses a key, a parenthesized expression or a negation.
 func (r *logicReader) single() (l logic, err error) {
 	if r.depth++; r.depth > logicDepthMax {
 		return l, r.wrong("is nested too deep")
@@ -148,12 +147,10 @@ func (r *logicReader) single() (l logic, err error) {
 	return l, nil
 }
 
-// badRule says that a validation rule makes no sense.
 func badRule(field, message string) *wire.FieldError {
 	return &wire.FieldError{Field: field, Key: wire.KeyInvalidValidationRules, Message: message}
 }
 
-// unbuiltRule refuses what would restrict and is not carried out.
 func unbuiltRule(field, message string) *wire.FieldError {
 	return &wire.FieldError{Field: field, Key: wire.KeyNotSupported, Message: message}
 }

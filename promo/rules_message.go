@@ -6,16 +6,15 @@ import (
 	"strings"
 )
 
-// Message is what a refused customer is told, in one language or in several.
+// Message is a localized decline message.
 type Message struct {
-	Text string            `json:"message"`  // for all others
-	In   map[string]string `json:"messages"` // by their tags, as de or pt-BR
+	Text string            `json:"message"`  // fallback
+	In   map[string]string `json:"messages"` // by language tag, such as de or pt-BR
 }
 
 func (m *Message) isEmpty() bool { return m.Text == "" && len(m.In) == 0 }
 
-// For returns the message in the first of the languages that it has. A language without its
-// region will do: pt for pt-BR.
+// For returns the message in the first available language, falling back from pt-BR to pt.
 func (m *Message) For(languages []string) string {
 	for _, wanted := range languages {
 		for {
@@ -37,7 +36,6 @@ func (m *Message) For(languages []string) string {
 	return m.Text
 }
 
-// check bounds a message.
 func (m *Message) check(field string) error {
 	bytes := len(m.Text)
 	for _, tag := range slices.Sorted(maps.Keys(m.In)) {

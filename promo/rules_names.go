@@ -8,25 +8,25 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ruleName is what a rule of the API is about.
+// ruleName describes a rule name of the API.
 type ruleName struct {
 	subject subject
 	place   place
-	every   bool    // of the lines, not just one
-	none    bool    // of the lines
-	price   extreme // of the lines
-	only    string  // what an id alone names: objectProduct, objectSKU, or either
-	field   string  // of the customer, or of the clock
+	every   bool // all lines must match
+	none    bool
+	price   extreme
+	only    string // type of a bare ID: objectProduct, objectSKU, or "" for either
+	field   string // customer or clock field
 	limit   RuleLimit
 }
 
-// place is where a rule may stand.
+// place is the nesting level at which a rule is allowed.
 type place uint8
 
 const (
 	outside  place = iota
-	inside         // of a rule on items
-	anywhere       // inside it asks the items of the rule around it
+	inside         // nested in an item rule
+	anywhere       // if nested, it tests the parent's items
 )
 
 // ruleNames are all rules but those of limitNames.
@@ -37,7 +37,7 @@ var ruleNames = map[string]ruleName{
 	"order.metadata":        {subject: orderMetadata},
 	"order.items.count":     {subject: lineCount},
 	"order.items.price_any": {subject: linePrice},
-	// each and every are one word in two names
+	// "each" and "every" are synonyms
 	"order.items.price_each":     {subject: linePrice, every: true},
 	"order.items.metadata_any":   {subject: lineMetadata},
 	"order.items.metadata_each":  {subject: lineMetadata, every: true},
@@ -89,15 +89,14 @@ var ruleNames = map[string]ruleName{
 
 	"redemption.metadata":    {subject: redemptionMetadata},
 	"custom_event.metadata":  {subject: eventMetadata},
-	"redemption.channel":     {subject: redemptionKey}, // each way to sell has a key of its own
+	"redemption.channel":     {subject: redemptionKey}, // each sales channel has its own API key
 	"redemption.api_key":     {subject: redemptionKey},
 	"redemption.date":        {subject: redemptionTime, field: clockDate},
 	"redemption.time":        {subject: redemptionTime, field: clockHours},
 	"redemption.day_of_week": {subject: redemptionTime, field: clockWeekday},
 }
 
-// limitNames are the rules on uses and budgets. Each has daily, weekly and monthly behind it,
-// too.
+// limitNames lists the usage and budget rules. Each also takes a suffix from limitPeriods.
 var limitNames = map[string]RuleLimit{
 	"campaign.redemptions.count":           {Scope: wire.ScopePerCampaign, Measure: wire.MeasureRedemptions},
 	"campaign.redemptions.customers_count": {Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions},
@@ -109,10 +108,8 @@ var limitNames = map[string]RuleLimit{
 	"redemption.count.per_api_key":         {Scope: wire.ScopePerIdentifier, Identifier: IdentifierAccessKey, Measure: wire.MeasureRedemptions},
 }
 
-// limitPeriods are what may stand behind a name of limitNames.
 var limitPeriods = map[string]string{".daily": wire.PeriodDay, ".weekly": wire.PeriodWeek, ".monthly": wire.PeriodMonth}
 
-// findRuleName finds out what a rule of the API is about.
 func findRuleName(text string) (name ruleName, known bool) {
 	if name, known = ruleNames[text]; known {
 		return name, true

@@ -7,21 +7,20 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// What a customer could use with another cart, or somebody else with this one, is asked with a
-// part of the conditions left open.
+// Partial evaluation, which skips conditions to find offers for any cart or any customer.
 
-// leaves reports a condition that is not asked.
+// leaves reports whether conditions on s are skipped.
 func (q *RuleRequest) leaves(s subject) bool {
 	return q.AnyOrder && s.ofOrder() || (q.AnyCustomer || q.OrderAlone) && s.ofCustomer() || (q.OrderAlone || q.AnySale && s != takenLimit) && s.ofRedemption()
 }
 
-// supposes reports a condition that FirstOrder answers, whoever the customer is.
+// supposes reports whether FirstOrder decides c.
 func (q *RuleRequest) supposes(c *condition) bool {
 	return q.FirstOrder.Set && c.subject == customerPast && c.property == pastFirst
 }
 
-// mayMeet reports whether the rules are met, or would be with what is not asked. What is asked and
-// not known does not count as met.
+// mayMeet reports whether the rules are met, or could be given the skipped conditions. Other
+// unknowns count as unmet.
 func (r *Rules) mayMeet(q *RuleRequest) bool {
 	switch r.verdict(&r.logic, q) {
 	case isMet:
@@ -40,13 +39,13 @@ func (r *Rules) mayMeet(q *RuleRequest) bool {
 	return true
 }
 
-// AboutLines reports rules that ask which lines an order has.
+// AboutLines reports whether the rules depend on order lines.
 func (r *Rules) AboutLines() bool {
 	return r.scope != nil || slices.ContainsFunc(r.conditions, func(c condition) bool { return c.subject >= linesThere && c.subject <= productMetadata })
 }
 
-// Lacking returns how much more the order must cost to meet the rules, where nothing else is in the
-// way; 0 when they are met.
+// Lacking returns the additional order amount needed to meet the rules, or 0 if they are met. ok is
+// false if no increase suffices.
 func (r *Rules) Lacking(q *RuleRequest) (more int64, ok bool) {
 	if r.verdict(&r.logic, q) == isMet {
 		return 0, true

@@ -7,17 +7,17 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// clockTest asks when a redemption happens.
+// clockTest tests the redemption time.
 type clockTest struct {
 	not      bool
 	during   []span     // in one of these
 	schedule []Schedule // or while one of these is open
 }
 
-// span is from one edge to before another.
+// span is a half-open time range.
 type span struct{ from, until edge }
 
-// edge is an instant, or where a day begins in the zone that it is asked for.
+// edge is an instant, or the start of a day in the evaluation zone.
 type edge struct {
 	at    int64 // unix milliseconds, or days since 1970
 	isDay bool
@@ -30,7 +30,7 @@ func (e edge) in(zone *time.Location) int64 {
 	return e.at
 }
 
-// meets answers for an instant, and says how long that stays so.
+// meets evaluates t and returns the interval over which the result is constant.
 func (t *clockTest) meets(at int64, zone *time.Location) (met bool, same Interval) {
 	same = Always()
 	for _, s := range t.during {
@@ -44,7 +44,7 @@ func (t *clockTest) meets(at int64, zone *time.Location) (met bool, same Interva
 	return met != t.not, same
 }
 
-// aboutRedemption answers a condition on how, when and how often something is redeemed.
+// aboutRedemption evaluates a condition on a redemption's metadata, channel, time or usage.
 func (c *condition) aboutRedemption(q *RuleRequest) verdict {
 	switch c.subject {
 	case redemptionMetadata:
@@ -71,7 +71,7 @@ func (c *condition) aboutRedemption(q *RuleRequest) verdict {
 	return verdictOf(q.Room[c.limit].Free)
 }
 
-// meetsText compares names as they stand.
+// meetsText compares names exactly.
 func (c *condition) meetsText(names []string) bool {
 	for i := range c.tests {
 		t := &c.tests[i]
@@ -83,33 +83,31 @@ func (c *condition) meetsText(names []string) bool {
 	return true
 }
 
-// RuleLimit is a rule about uses or a budget. No evaluation can promise what is left of one:
-// it becomes a limit that is checked together with the redemption. The words are those of the
-// limits of a campaign.
+// RuleLimit is a usage or budget condition. Evaluation cannot guarantee capacity, so it is enforced
+// with the redemption. Fields are as in wire.CampaignLimit.
 type RuleLimit struct {
 	Scope, Identifier, Period, Measure string
-	Most                               int64 // that may be taken, this redemption included
+	Most                               int64 // maximum, including this redemption
 }
 
-// IdentifierAccessKey is the Identifier of a limit for each access key.
+// IdentifierAccessKey is the Identifier of a per-API-key limit.
 const IdentifierAccessKey = "access key"
 
-// RuleRoom is what a request meets of a limit.
+// RuleRoom is a limit's capacity for one request.
 type RuleRoom struct {
-	Free   bool // there is room for this redemption
-	Nobody bool // it is a limit for each customer, and the request names none
-	// Unpriced says why nobody knows what it is asked for: the order has no amount, or one in
-	// another currency. It is OK when that is known.
+	Free   bool // this redemption fits
+	Nobody bool // the limit is per customer and the request has none
+	// Unpriced is OK unless the order's amount is missing or in another currency.
 	Unpriced coupon.Outcome
-	Used     int64 // of it
+	Used     int64 // current usage
 }
 
-// Limits are the rules on uses and budgets, in the order of RuleRequest.Room.
+// Limits returns the usage and budget conditions, in the order of RuleRequest.Room.
 func (r *Rules) Limits() []RuleLimit { return r.limits }
 
-// Rely is for a request that meets the rules. It takes away what there is room for and what is
-// not needed: another rule is met that is enough. What stays Free has to be there still when
-// the redemption is decided. No limit stands behind "not", so that more room never refuses.
+// Rely clears Free on the limits that a passing request does not depend on. Those left Free must
+// still have capacity when the redemption is decided. Limits cannot be negated, so extra capacity
+// never causes a decline.
 func (r *Rules) Rely(q *RuleRequest) {
 	for i := range q.Room {
 		if !q.Room[i].Free {

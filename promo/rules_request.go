@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ruleText is a rule as a request has it.
+// ruleText is the JSON form of a rule.
 type ruleText struct {
 	Name       string                     `json:"name"`
 	Property   string                     `json:"property"`
@@ -28,9 +28,8 @@ type rulesReader struct {
 	values int
 }
 
-// ReadRules compiles the rules of a request, a JSON object whose members are rules and their
-// logic. message is for who is refused by a rule that has none of its own. The error is a
-// *wire.FieldError with the path of the field.
+// ReadRules compiles a JSON object of rules and their logic. message is the default decline
+// message. An error is a *wire.FieldError.
 func ReadRules(text wire.Raw, message Message) (*Rules, error) {
 	if err := message.check("error"); err != nil {
 		return nil, err
@@ -48,7 +47,7 @@ func ReadRules(text wire.Raw, message Message) (*Rules, error) {
 	return r.rules, nil
 }
 
-// group reads rules and how they are joined. Without a logic all of them must be met.
+// group parses rules and their logic, which defaults to "and".
 func (r *rulesReader) group(field, prefix string, text []byte, message Message, outer *condition) (l logic, words string, err error) {
 	var members map[string]json.RawMessage
 	if len(text) > 0 && json.Unmarshal(text, &members) != nil {
@@ -103,7 +102,7 @@ func byNumber(a, b string) int {
 	return strings.Compare(a, b)
 }
 
-// rule reads one rule with those within it.
+// rule parses a rule and its nested rules.
 func (r *rulesReader) rule(field, key string, text []byte, message Message, outer *condition) (l logic, err error) {
 	var w ruleText
 	if err := decodeStrictly(text, &w); err != nil {
@@ -142,7 +141,6 @@ func (r *rulesReader) rule(field, key string, text []byte, message Message, oute
 	return logic{join: joinAnd, parts: []logic{l, within}}, err
 }
 
-// nameOf finds out what a rule is about.
 func (r *rulesReader) nameOf(field string, w *ruleText, within bool) (ruleName, error) {
 	name, known := findRuleName(w.Name)
 	switch {
@@ -157,7 +155,7 @@ func (r *rulesReader) nameOf(field string, w *ruleText, within bool) (ruleName, 
 	return name, w.Error.check(field + ".error")
 }
 
-// didYouMean is the end of a refusal of a name that is nearly one that is known.
+// didYouMean returns a suggestion to append to an error, or "".
 func didYouMean(name string, known []string) string {
 	if near := wire.Nearest(name, known); near != "" {
 		return "; did you mean " + near + "?"
@@ -165,7 +163,7 @@ func didYouMean(name string, known []string) string {
 	return ""
 }
 
-// notRead says what decodeStrictly did not understand, without the words of Go.
+// notRead describes a decodeStrictly error without Go terminology.
 func notRead(err error) string {
 	var wrong *json.UnmarshalTypeError
 	if errors.As(err, &wrong) {
@@ -260,8 +258,7 @@ func (r *rulesReader) test(field string, c *condition, spelling string, values [
 	return c.testNumber(field, o, values)
 }
 
-// list reads the values of an operator. Clients read the first of them, so one alone is a
-// list, too.
+// list reads an operator's values. Even a single value must be a list, since clients index it.
 func (r *rulesReader) list(field string, text json.RawMessage) (values []json.RawMessage, err error) {
 	if json.Unmarshal(text, &values) != nil {
 		return nil, badRule(field, "must be a list of values, such as [5000]")

@@ -9,10 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What rules ask beside an order, for the customer's own page. She learns what is counted of her, and when the code holds.
-// She does not learn what a rule wants of her address, her metadata or her segments.
+// Non-order requirements, for the customer portal. Customers see their own counts and the valid
+// times, but not conditions on their address, metadata or segments.
 
-// musts calls visit for all that has to hold for l to come out as it should: conditions, and choices among several.
+// musts visits each condition or disjunction that is required for l to have the wanted value.
 func (l *logic) musts(should verdict, visit func(l *logic, should verdict)) {
 	switch {
 	case l.join == joinNot:
@@ -26,7 +26,7 @@ func (l *logic) musts(should verdict, visit func(l *logic, should verdict)) {
 	}
 }
 
-// asks reports whether a condition within l is about such a subject.
+// asks reports whether any condition in l has a matching subject.
 func (r *Rules) asks(l *logic, about func(subject) bool) bool {
 	if l.join == isCondition {
 		return about(r.conditions[l.leaf].subject)
@@ -34,7 +34,7 @@ func (r *Rules) asks(l *logic, about func(subject) bool) bool {
 	return slices.ContainsFunc(l.parts, func(part logic) bool { return r.asks(&part, about) })
 }
 
-// Unmet is what stands in the way whatever is bought.
+// Unmet returns the conditions that fail regardless of the cart.
 func (r *Rules) Unmet(q *RuleRequest) (all []wire.UnmetCondition) {
 	r.logic.musts(isMet, func(l *logic, should verdict) {
 		switch v := r.verdict(l, q); {
@@ -53,7 +53,6 @@ func (r *Rules) Unmet(q *RuleRequest) (all []wire.UnmetCondition) {
 	return all
 }
 
-// pastKinds are what a rule counts of a customer's past.
 var pastKinds = map[string]string{pastOrders: wire.UnmetOrders, pastSpent: wire.UnmetSpent, pastRedemptions: wire.UnmetRedemptions}
 
 func (r *Rules) unmet(c *condition, q *RuleRequest, should verdict) wire.UnmetCondition {
@@ -96,7 +95,7 @@ func (r *Rules) unmet(c *condition, q *RuleRequest, should verdict) wire.UnmetCo
 	return wire.UnmetCondition{Kind: kind}
 }
 
-// outOfBounds names the bound that a number of the customer's misses. Where the rule has no such bound she is just not meant.
+// outOfBounds returns the bound that actual misses, or UnmetCustomer if there is no simple one.
 func (c *condition) outOfBounds(kind string, actual int64, should verdict) wire.UnmetCondition {
 	var span wire.Need
 	out := wire.UnmetCondition{Kind: kind, Actual: wire.Some(actual)}
@@ -106,7 +105,7 @@ func (c *condition) outOfBounds(kind string, actual int64, should verdict) wire.
 		out.Least = span.Least
 	case should == isMet && actual > span.Most.Or(actual):
 		out.Most = span.Most
-	case should == isNotMet && span.Most.Set: // she has to get beyond it
+	case should == isNotMet && span.Most.Set: // the value must exceed the range
 		out.Least = wire.Some(span.Most.Value + 1)
 	case should == isNotMet && span.Least.Value > 0:
 		out.Most = wire.Some(span.Least.Value - 1)
@@ -117,7 +116,8 @@ func (c *condition) outOfBounds(kind string, actual int64, should verdict) wire.
 	return out
 }
 
-// AsksMore reports a condition that can refuse her, and of which neither Needs, Times, FirmLimits nor Unmet say anything.
+// AsksMore reports whether a condition could decline the customer without being described by Needs,
+// Times, FirmLimits or Unmet.
 func (r *Rules) AsksMore(q *RuleRequest) (more bool) {
 	r.logic.musts(isMet, func(l *logic, should verdict) {
 		switch {
@@ -125,19 +125,21 @@ func (r *Rules) AsksMore(q *RuleRequest) (more bool) {
 		case r.verdict(l, q) != should:
 			more = r.asks(l, subject.ofOrder) &&
 				slices.ContainsFunc(r.needs(l, q, should), func(n wire.Need) bool { return n.Kind == wire.NeedOther && n.Message == "" })
-		default: // it is met here and now, but perhaps not at the till or tomorrow
+		default: // met now, but perhaps not at checkout or tomorrow
 			more = l.join != isCondition || !r.conditions[l.leaf].isToldOrLasts(q, should)
 		}
 	})
 	return more
 }
 
-// isToldOrLasts reports, of a condition that is as it should be, that she reads of it or that it stays so.
+// isToldOrLasts reports whether a satisfied condition is shown to the customer or will stay
+// satisfied.
 func (c *condition) isToldOrLasts(q *RuleRequest, should verdict) bool {
 	switch {
 	case c.subject == takenLimit, c.subject == customerHolds, c.message.For(q.Languages) != "":
 		return true
-	case c.subject == customerPast && c.property == pastFirst: // it is a need, or she has ordered
+	// listed as a need, or already ordered
+	case c.subject == customerPast && c.property == pastFirst:
 		return true
 	case c.subject == customerPast, c.subject == customerAge: // these only grow
 		var span wire.Need
@@ -150,7 +152,7 @@ func (c *condition) isToldOrLasts(q *RuleRequest, should verdict) bool {
 	return false
 }
 
-// FirmLimits are the places, among Limits, of those that hold whatever else is met.
+// FirmLimits returns the indexes in Limits of those that apply unconditionally.
 func (r *Rules) FirmLimits() (places []int) {
 	r.logic.musts(isMet, func(l *logic, _ verdict) {
 		if l.join == isCondition && r.conditions[l.leaf].subject == takenLimit {
@@ -160,7 +162,7 @@ func (r *Rules) FirmLimits() (places []int) {
 	return places
 }
 
-// eachClock calls visit for the conditions on the time that all have to come out as they should.
+// eachClock visits the required time conditions.
 func (r *Rules) eachClock(visit func(c *condition, should verdict)) {
 	r.logic.musts(isMet, func(l *logic, should verdict) {
 		if l.join == isCondition && r.conditions[l.leaf].subject == redemptionTime {
@@ -169,8 +171,8 @@ func (r *Rules) eachClock(visit func(c *condition, should verdict)) {
 	})
 }
 
-// NotBefore is at, if the conditions on the time are met then. Else it is a later instant before which they are not, or
-// coupon.ForEver.
+// NotBefore returns at if the time conditions are met then. Otherwise it returns a lower bound on
+// when they will be, or coupon.ForEver.
 func (r *Rules) NotBefore(at int64, zone *time.Location) int64 {
 	next := at
 	r.eachClock(func(c *condition, should verdict) {
@@ -181,7 +183,7 @@ func (r *Rules) NotBefore(at int64, zone *time.Location) int64 {
 	return next
 }
 
-// Times are the days and hours that the rules name, and the instant from which they are never met; coupon.ForEver for none.
+// Times returns the rules' days and hours, and when they expire for good (coupon.ForEver if never).
 func (r *Rules) Times(zone *time.Location) (all []wire.Schedule, until int64) {
 	until = coupon.ForEver
 	r.eachClock(func(c *condition, should verdict) {
@@ -205,7 +207,7 @@ func (r *Rules) Times(zone *time.Location) (all []wire.Schedule, until int64) {
 	return all, until
 }
 
-// daysShown lists the days that are among some, or those that are not.
+// daysShown lists the days in the set, or its complement.
 func daysShown(some Weekdays, among bool) (days []int64) {
 	for day := time.Sunday; day <= time.Saturday; day++ {
 		if some.Has(day) == among {

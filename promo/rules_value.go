@@ -53,8 +53,7 @@ var operators = map[string]operator{
 	"$after": opAfter, "$before": opBefore,
 }
 
-// operatorMeant ends a refusal of an operator with the one that was meant: other query languages
-// have other names.
+// operatorMeant suggests an operator, including for names from other query languages.
 func operatorMeant(spelling string) string {
 	other := map[string]string{"$gte": "$more_than_or_equal", "$ge": "$more_than_or_equal", "$gt": "$more_than", "$lt": "$less_than",
 		"$lte": "$less_than_or_equal", "$le": "$less_than_or_equal", "$eq": "$is", "$ne": "$is_not", "$nin": "$not_in"}
@@ -64,19 +63,18 @@ func operatorMeant(spelling string) string {
 	return didYouMean(spelling, slices.Sorted(maps.Keys(operators)))
 }
 
-// operatorWords say each operator to a person.
 var operatorWords = [...]string{
 	opIs: "is", opIsNot: "is not", opMore: "is more than", opAtLeast: "is at least", opLess: "is less than", opAtMost: "is at most",
 	opContains: "contains", opContainsNot: "does not contain", opStartsWith: "starts with", opEndsWith: "ends with",
 	opHasValue: "has a value", opIsUnknown: "is not set", opAfter: "is after", opBefore: "is before",
 }
 
-// compares reports an operator that has one value and needs an order of values.
+// compares reports whether o is an ordering comparison with one value.
 func (o operator) compares() bool {
 	return o >= opMore && o <= opAtMost || o == opAfter || o == opBefore
 }
 
-// holds reports whether the operator accepts a value that compares so with its own.
+// holds reports whether o accepts a comparison result.
 func (o operator) holds(order int) bool {
 	switch o {
 	case opMore, opAfter:
@@ -104,13 +102,13 @@ func meetsNumber(tests []test, n int64) bool {
 	return true
 }
 
-// value is one of metadata: a text, a number, or true or false.
+// value is a metadata string, number or boolean.
 type value struct {
 	text    string
 	number  number
 	numeric bool      // text is a JSON number, in quotes or not
-	quoted  bool      // it is a text
-	time    wire.Time // of opAfter and opBefore; a day, where no time was said
+	quoted  bool      // a JSON string
+	time    wire.Time // for opAfter and opBefore; may be date-only
 }
 
 // readValue reads canonical JSON; false for a list, an object and null.
@@ -127,8 +125,8 @@ func readValue(raw []byte) (v value, ok bool) {
 	return v, true
 }
 
-// equals compares a text with a text as it stands. A number is the same number in any
-// spelling, and so is a text that the other side has as a number.
+// equals compares two strings exactly. If either side is a JSON number and both are numeric, it
+// compares by value.
 func (v *value) equals(w *value) bool {
 	if v.numeric && w.numeric && !(v.quoted && w.quoted) {
 		return v.number.compare(w.number) == 0
@@ -136,7 +134,7 @@ func (v *value) equals(w *value) bool {
 	return v.text == w.text
 }
 
-// meets asks a member of metadata; raw is empty where there is none. Days begin by the clocks of the zone.
+// meets tests a metadata value, which is empty if absent. Dates are in zone.
 func (t *test) meets(zone *time.Location, raw []byte) bool {
 	there := len(raw) > 0 && string(raw) != "null"
 	switch t.operator {
@@ -152,8 +150,7 @@ func (t *test) meets(zone *time.Location, raw []byte) bool {
 	return t.anyOf(zone, t.operator, raw)
 }
 
-// anyOf reports whether one of the values accepts the member. Of a list one element is
-// enough.
+// anyOf reports whether any test value matches raw or, for a list, any element.
 func (t *test) anyOf(zone *time.Location, o operator, raw []byte) bool {
 	if len(raw) > 0 && raw[0] == '[' {
 		if o == opContains {
@@ -196,8 +193,8 @@ func (v *value) accepted(zone *time.Location, o operator, wanted *value) bool {
 	return v.numeric && o.holds(v.number.compare(wanted.number))
 }
 
-// number is a decimal number of any size, exactly: 0.digits × 10^point, where digits begin
-// and end with another digit than zero. Zero has none.
+// number is an arbitrary-precision decimal, 0.digits × 10^point. digits has no leading or trailing
+// zeros and is empty for zero.
 type number struct {
 	negative bool
 	point    int64
@@ -215,7 +212,7 @@ func readNumber(text string) (n number, ok bool) {
 	if at := strings.IndexAny(mantissa, "eE"); at >= 0 {
 		exponent, err := strconv.ParseInt(mantissa[at+1:], 10, 32)
 		if err != nil {
-			return number{}, false // no amount, no size and no count has it
+			return number{}, false // exponent out of range
 		}
 		n.point, mantissa = exponent, mantissa[:at]
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What stands behind the operators of a rule, by what the rule is about.
+// Parsing of operator values, by subject.
 
 func (c *condition) testNumber(field string, o operator, values []json.RawMessage) error {
 	t := test{operator: o}
@@ -34,7 +34,7 @@ func (c *condition) testNumber(field string, o operator, values []json.RawMessag
 	return checkCount(field, o, len(values))
 }
 
-// checkCount refuses values that would say nothing, or two things.
+// checkCount validates the number of values for o.
 func checkCount(field string, o operator, values int) error {
 	switch {
 	case o == opHasValue || o == opIsUnknown:
@@ -81,14 +81,13 @@ func (c *condition) testMetadata(field string, o operator, values []json.RawMess
 	return checkCount(field, o, len(values))
 }
 
-// ruleTarget is a product, a SKU or a collection in the values of a rule. An id alone may stand
-// for it.
+// ruleTarget is a product, SKU or collection in a rule's values. It may be given as a bare ID.
 type ruleTarget struct {
 	ID       string `json:"id"`
 	SourceID string `json:"source_id"`
 	Object   string `json:"object"`
 	Type     string `json:"type"` // the same as object
-	// The other fields say more of the same thing.
+	// The remaining fields are redundant.
 	Name            string `json:"name"`
 	ProductID       string `json:"product_id"`
 	ProductSourceID string `json:"product_source_id"`
@@ -104,14 +103,14 @@ func (c *condition) nameLines(field string, o operator, values []json.RawMessage
 	case opIs:
 	case opIsNot:
 		c.lines.except = !c.lines.except
-		c.every = c.every || name.only != "" // an order without the product, and not one with another product
+		c.every = c.every || name.only != "" // "is not" means no line has the product
 	default:
 		return badRule(field, "is not supported for items: use an equality operator")
 	}
 	return c.lines.among.read(field, values, name.only)
 }
 
-// read adds what the values name. only is what an id alone names.
+// read adds the targets in values. only is the type of a bare ID.
 func (s *lineSet) read(field string, values []json.RawMessage, only string) error {
 	if len(values) == 0 {
 		return badRule(field, "must have a value")
@@ -121,7 +120,7 @@ func (s *lineSet) read(field string, values []json.RawMessage, only string) erro
 		if err != nil {
 			return err
 		}
-		if w.Type == "product_or_sku" { // as Voucherify's dashboard writes it: the object says which
+		if w.Type == "product_or_sku" { // written by Voucherify's dashboard; Object decides
 			w.Type = ""
 		}
 		switch {
@@ -174,7 +173,7 @@ func readRuleTarget(field string, raw []byte) (w ruleTarget, err error) {
 	return w, nil
 }
 
-// nameSegments reads in which segments the customer is, by their ids or names.
+// nameSegments parses segment IDs or names.
 func (c *condition) nameSegments(field string, o operator, values []json.RawMessage) error {
 	if o != opIs && o != opIsNot || len(values) == 0 {
 		return badRule(field, "is not supported for segments: use an equality operator")
@@ -190,7 +189,7 @@ func (c *condition) nameSegments(field string, o operator, values []json.RawMess
 	return nil
 }
 
-// testFirst reads whether the order is the customer's first.
+// testFirst parses a first-order condition.
 func (c *condition) testFirst(field string, o operator, values []json.RawMessage) error {
 	if err := c.testHolder(field, o, values); err != nil {
 		return err
@@ -203,7 +202,7 @@ func (c *condition) testFirst(field string, o operator, values []json.RawMessage
 	return nil
 }
 
-// testHolder reads whether only the customer to whom the code was given may redeem.
+// testHolder parses an owner-only condition.
 func (c *condition) testHolder(field string, o operator, values []json.RawMessage) error {
 	if o != opIs && o != opIsNot || len(values) != 1 || string(values[0]) != "true" && string(values[0]) != "false" {
 		return badRule(field, "must be [true] or [false]")
@@ -212,7 +211,7 @@ func (c *condition) testHolder(field string, o operator, values []json.RawMessag
 	return nil
 }
 
-// What a rule on the time of a redemption is about.
+// Properties of time conditions.
 const (
 	clockDate    = "date"
 	clockHours   = "time"
@@ -269,7 +268,7 @@ func (c *condition) testClock(field string, o operator, values []json.RawMessage
 	return nil
 }
 
-// readSpanOf reads a day or an instant as the time that the operator means by it.
+// readSpanOf converts an operator and a date or timestamp to a range.
 func readSpanOf(field string, o operator, raw json.RawMessage) (s span, err error) {
 	var text string
 	if json.Unmarshal(raw, &text) != nil {
@@ -300,7 +299,7 @@ func readSpanOf(field string, o operator, raw json.RawMessage) (s span, err erro
 	return s, badRule(field, "is not supported for dates")
 }
 
-// testLimit reads how often something may be redeemed, or for how much.
+// testLimit parses a usage or budget condition.
 func (r *rulesReader) testLimit(field string, c *condition, o operator, values []json.RawMessage, name ruleName) error {
 	if o != opLess && o != opAtMost {
 		return badRule(field, "is not supported for counters: use $less_than_or_equal with the limit")
@@ -328,7 +327,7 @@ func (r *rulesReader) testLimit(field string, c *condition, o operator, values [
 	return nil
 }
 
-// asBadRule is a bad value of something that is not only for rules.
+// asBadRule converts a shared parser's error to a rule error.
 func asBadRule(err error) error {
 	var bad *wire.FieldError
 	if errors.As(err, &bad) {
@@ -337,8 +336,8 @@ func asBadRule(err error) error {
 	return err
 }
 
-// deniesLimit reports a rule on uses or a budget behind "not": with it something would begin
-// when enough is used, and nobody could promise that it does not end again.
+// deniesLimit reports whether a usage or budget condition is negated. That would require minimum
+// usage, which cannot be guaranteed to persist.
 func (r *Rules) deniesLimit(l *logic, denied bool) bool {
 	if l.join == isCondition {
 		return denied && r.conditions[l.leaf].subject == takenLimit

@@ -8,14 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What is found where there is nothing to show.
+// Placeholders for values that cannot be shown.
 const (
 	hidden   = "hidden"
 	notKnown = "not known"
 	notThere = "not there"
 )
 
-// found says what a request has, for a person.
+// found describes the request's actual value.
 func (c *condition) found(q *RuleRequest) string {
 	switch open := c.unknown(q); {
 	case open == coupon.OK && q.hides(c.subject):
@@ -50,8 +50,8 @@ func (c *condition) found(q *RuleRequest) string {
 	return "true of " + strconv.Itoa(met) + " of " + strconv.Itoa(len(q.Items)) + " items"
 }
 
-// plainly is what somebody hears whom a rule refuses that says whose the offer is: what it wants are addresses, names
-// and marks of others. "" for the other rules.
+// plainly returns a generic message for eligibility conditions, whose expected values would reveal
+// other customers' data. It returns "" for other conditions.
 func (c *condition) plainly(q *RuleRequest) string {
 	switch c.subject {
 	case customerField, customerMetadata, customerSegment, customerHolds:
@@ -81,7 +81,7 @@ func (c *condition) foundMetadata(metadata wire.Raw) string {
 	return shortened(string(raw))
 }
 
-// foundCustomer says nothing of the profile but what the rule asks for.
+// foundCustomer reveals only the tested profile field.
 func (c *condition) foundCustomer(q *RuleRequest) string {
 	who, created := q.customer()
 	value := []byte(nil)
@@ -131,7 +131,7 @@ func (c *condition) foundRedemption(q *RuleRequest) string {
 	return strconv.FormatInt(q.Room[c.limit].Used, 10) + " so far"
 }
 
-// wanted says what the condition demands, for a person.
+// wanted describes the expected value.
 func (c *condition) wanted() string {
 	var parts []string
 	for i := range c.tests {
@@ -199,7 +199,7 @@ func (s *lineSet) words() string {
 	return strings.Join(names, " or ")
 }
 
-// firstOf leaves out what is too much for a refusal, and counts it.
+// firstOf truncates names for a message and counts the rest.
 func firstOf(names []string) []string {
 	if more := len(names) - targetsShown; more > 0 {
 		return append(names[:targetsShown:targetsShown], strconv.Itoa(more)+" more")
@@ -250,7 +250,7 @@ func (t *dateTest) words() string {
 	return strings.TrimSpace(text + " " + strconv.Itoa(t.days) + " days ago")
 }
 
-// shownRunesMax is how much of a text of the request a refusal repeats.
+// shownRunesMax limits request text quoted in a message.
 const shownRunesMax = 40
 
 func shortened(text string) string {

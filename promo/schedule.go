@@ -6,12 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Schedule says when, within its dates, an offer is open: on days of the week, at hours
-// of the day, or for a while at regular intervals. The zero Schedule is always open.
+// Schedule restricts an offer to weekdays, hours or recurring windows. The zero Schedule is always
+// open.
 type Schedule struct {
 	Days  Weekdays
 	Hours []DayHours // any of them; none is the whole day
-	Every Span       // with For: open for so long, every so long since the start
+	Every Span       // a window of length For opens at this interval from the start
 	For   Span
 }
 
@@ -21,21 +21,20 @@ type Weekdays uint8
 // Has reports whether a day is among them.
 func (d Weekdays) Has(day time.Weekday) bool { return d == 0 || d>>day&1 != 0 }
 
-// DayHours are hours of a day, by what the clocks show: [From, Until) in seconds after
-// midnight. A night is two of them, one for each day.
+// DayHours is the wall-clock range [From, Until) in seconds after midnight. Overnight hours need
+// two entries.
 type DayHours struct {
 	Days        Weekdays
 	From, Until int64
 }
 
-// Span is a length of time: months and days by the calendar, the rest by the clock.
+// Span is a duration in calendar months and days plus elapsed milliseconds.
 type Span struct {
 	Months, Days int
 	Millis       int64
 }
 
-// After is the instant so many spans after another, in a zone. The last day of a month
-// stands for days that it does not have.
+// After returns at plus times spans, in at's zone. Days are clamped to the end of the month.
 func (s Span) After(at time.Time, times int) time.Time {
 	t := at
 	if months := s.Months * times; months != 0 {
@@ -50,13 +49,13 @@ func (s Span) After(at time.Time, times int) time.Time {
 	return t.Add(time.Duration(s.Millis) * time.Duration(times) * time.Millisecond)
 }
 
-// about is the length of the span where months have 30 days.
+// about returns the length in milliseconds, assuming 30-day months.
 func (s Span) about() int64 {
 	return s.Millis + (int64(s.Days)+30*int64(s.Months))*daySeconds*1000
 }
 
-// At reports whether the offer is open at an instant, and an interval around it in which
-// that stays so. start is when its intervals begin to count.
+// At reports whether the schedule is open at the given time, and an interval over which that is
+// constant. start anchors recurring windows.
 func (s *Schedule) At(at, start int64, zone *time.Location) (open bool, same Interval) {
 	open, same = s.byTheClocks(at, zone)
 	if s.Every == (Span{}) {
@@ -66,8 +65,8 @@ func (s *Schedule) At(at, start int64, zone *time.Location) (open bool, same Int
 	return open && inside, same.Intersect(part)
 }
 
-// byTheClocks looks at days and hours. As long as the clocks are not changed, what they
-// show goes on evenly, so the next edge is found by counting.
+// byTheClocks checks days and hours. Wall time is linear between zone transitions, so boundaries
+// are computed arithmetically.
 func (s *Schedule) byTheClocks(at int64, zone *time.Location) (open bool, same Interval) {
 	if s.Days == 0 && len(s.Hours) == 0 {
 		return true, Always()
@@ -104,7 +103,7 @@ func (s *Schedule) byTheClocks(at int64, zone *time.Location) (open bool, same I
 	return open, same
 }
 
-// repeated looks at the intervals since the start.
+// repeated checks the recurring window.
 func (s *Schedule) repeated(at int64, start time.Time) (open bool, same Interval) {
 	if at < start.UnixMilli() {
 		return false, Interval{From: coupon.SinceEver, Until: start.UnixMilli()}
@@ -125,14 +124,13 @@ func (s *Schedule) repeated(at int64, start time.Time) (open bool, same Interval
 	return false, Interval{From: end, Until: begins(n + 1)}
 }
 
-// ScheduleHoursMax bounds the hours of a schedule: three a day, each day its own.
+// ScheduleHoursMax allows three ranges per weekday.
 const ScheduleHoursMax = 21
 
 // opensStepsMax is how many changes Opens looks ahead.
 const opensStepsMax = 200
 
-// Opens returns the next instant at which the offer is open, if that is soon enough to be
-// found.
+// Opens returns the next time the schedule is open, within a bounded lookahead.
 func (s *Schedule) Opens(at, start int64, zone *time.Location) (int64, bool) {
 	for range opensStepsMax {
 		open, same := s.At(at, start, zone)

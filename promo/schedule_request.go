@@ -118,8 +118,7 @@ const (
 	spanMillisMax = int64(10*366) * daySeconds * 1000
 )
 
-// readSpan reads an ISO 8601 duration of whole numbers.
-// ReadSpan reads an ISO 8601 duration, as P7D.
+// ReadSpan parses an ISO 8601 duration of whole numbers, such as P7D.
 func ReadSpan(field, text string) (Span, error) { return readSpan(field, text) }
 
 func readSpan(field, text string) (s Span, err error) {

@@ -13,12 +13,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Schema says which metadata the objects of a kind may have. It never changes, and any number
-// of goroutines may ask it.
+// Schema validates the metadata of an object type. It is immutable and safe for concurrent use.
 type Schema struct {
 	definedOnly bool
 	properties  map[string]*schemaProperty
-	names       []string // of properties, in their order
+	names       []string // sorted property names
 }
 
 // schemaProperty is one member of metadata.
@@ -38,19 +37,19 @@ type schemaProperty struct {
 	Lte         json.Number       `json:"lte"`
 	Gt          json.Number       `json:"gt"`
 	Gte         json.Number       `json:"gte"`
-	// DisplayName and DisplayNames are what customers read of a consent. They decide nothing here.
+	// DisplayName and DisplayNames label a consent and do not affect validation.
 	DisplayName  string            `json:"display_name"`
 	DisplayNames map[string]string `json:"display_names"`
 }
 
-// schemaTypes are the types of a property, with the words for a value that is another.
+// schemaTypes maps property types to their mismatch messages.
 var schemaTypes = map[string]string{
 	"string": "must be a string", "number": "must be a number", "boolean": "must be true or false", "object": "must be an object",
 	"date": "must be a date like 2026-01-31", "datetime": "must be a timestamp like 2026-01-31T12:00:00Z",
 	"image_url": "must be a URL that begins with https:// or http://", "geopoint": "must be latitude and longitude, like 48.40, 9.99",
 }
 
-// SchemaPropertiesMax bounds what each write of an object costs.
+// SchemaPropertiesMax limits the validation cost per write.
 const SchemaPropertiesMax = 100
 
 // ReadSchema reads the properties of a schema. The error is a *wire.FieldError.
@@ -76,9 +75,8 @@ func ReadSchema(properties wire.Raw, definedOnly bool) (*Schema, error) {
 	return s, nil
 }
 
-// Check says which member of metadata does not meet the schema. named finds the schemas of
-// objects within; where there is none, they may be anything. The error is a *wire.FieldError
-// below path.
+// Check validates metadata. named resolves the schemas of nested objects, which are unconstrained
+// without one. An error is a *wire.FieldError under path.
 func (s *Schema) Check(path string, metadata wire.Raw, named func(objectType string) *Schema) error {
 	return s.check(path, metadata, named)
 }
@@ -213,7 +211,7 @@ func (p *schemaProperty) checkNumber(path string, value []byte) error {
 	return p.checkListed(path, value)
 }
 
-// checkListed holds a value against those that are allowed, and those that are not.
+// checkListed checks a value against Eq and Ne.
 func (p *schemaProperty) checkListed(path string, raw []byte) error {
 	v, ok := readValue(raw)
 	among := func(list []json.RawMessage) bool {

@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// WithoutTexts is what stays of metadata when the customer is erased whom they are about: numbers, true and false, and
-// texts that the schema lists as fixed values (eq). Any other text may name somebody. A nil schema lists none.
+// WithoutTexts returns the metadata that survives customer erasure: numbers, booleans and strings
+// enumerated by the schema (eq). Other strings may be personal data. A nil schema enumerates none.
 func (s *Schema) WithoutTexts(metadata wire.Raw, named func(objectType string) *Schema) wire.Raw {
 	left := s.withoutTexts(json.RawMessage(metadata), named)
 	if left == nil {
@@ -17,13 +17,13 @@ func (s *Schema) WithoutTexts(metadata wire.Raw, named func(objectType string) *
 	return wire.Raw(left)
 }
 
-// withoutTexts returns nil for what is no object.
+// withoutTexts returns nil for a non-object.
 func (s *Schema) withoutTexts(object json.RawMessage, named func(string) *Schema) json.RawMessage {
 	var members map[string]json.RawMessage
 	if json.Unmarshal(object, &members) != nil {
 		return nil
 	}
-	for name, value := range members { // order: each is looked at by itself
+	for name, value := range members { // order: members are independent
 		p := new(schemaProperty)
 		if s != nil && s.properties[name] != nil && !s.properties[name].Deleted {
 			p = s.properties[name]
@@ -37,7 +37,7 @@ func (s *Schema) withoutTexts(object json.RawMessage, named func(string) *Schema
 	return encoded(members)
 }
 
-// withoutTexts returns nil for a text that goes.
+// withoutTexts returns nil for an erased string.
 func (p *schemaProperty) withoutTexts(value json.RawMessage, named func(string) *Schema) json.RawMessage {
 	switch value[0] {
 	case '"':
@@ -49,7 +49,7 @@ func (p *schemaProperty) withoutTexts(value json.RawMessage, named func(string) 
 		if p.ObjectType != "" {
 			inner = named(p.ObjectType)
 		}
-		return inner.withoutTexts(value, func(string) *Schema { return nil }) // one level, as checks go
+		return inner.withoutTexts(value, func(string) *Schema { return nil }) // one level, as in Check
 	case '[':
 		var list []json.RawMessage
 		if json.Unmarshal(value, &list) != nil {
@@ -66,7 +66,7 @@ func (p *schemaProperty) withoutTexts(value json.RawMessage, named func(string) 
 	return value
 }
 
-// encoded writes what was read from JSON, letter by letter as it was.
+// encoded marshals v without HTML escaping.
 func encoded(v any) json.RawMessage {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// FromText is a value of metadata as a file has it: a text, unless the schema says that it is
-// something else. What does not fit stays a text, and Check refuses it.
+// FromText converts a file cell to the property's type. Undefined or mismatched values stay
+// strings, for Check to validate.
 func (s *Schema) FromText(name, text string) json.RawMessage {
 	quoted := func(text string) json.RawMessage {
 		value, err := json.Marshal(text)

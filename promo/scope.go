@@ -2,57 +2,58 @@ package promo
 
 import "slices"
 
-// A validation rule may say which lines the discounts are for that follow it. That is a Scope. It narrows what a discount
-// says itself, and never widens it. A discount of the whole order is then taken off those lines together.
+// A Scope comes from a validation rule and narrows, but never widens, a discount's own targets. A
+// whole-order discount then applies to the scoped lines together:
 //
-//	10 % of the order, but not of the wine: of 40.00 for cheese and 60.00 for wine 4.00 are taken off
+//	10 % off except wine: 40.00 of cheese and 60.00 of wine get 4.00 off
 
-// Scope is the lines that a validation rule leaves to a discount, and how many units of each.
+// Scope selects the lines and units that a validation rule allows to be discounted.
 type Scope struct {
 	Included []Selection
-	// Others: lines that no selection names are discounted, too.
+	// Others also includes lines that no selection matches.
 	Others bool
-	// Excluded are not discounted, whatever includes them.
+	// Excluded overrides all inclusions.
 	Excluded []Target
 }
 
-// Selection is some units of the lines that one entry of a rule names.
+// Selection selects units of the lines matched by one rule entry.
 type Selection struct {
-	// Of is what the entry names. In the discount of a redemption the lines follow that the catalog found for it.
+	// Of holds the entry's target, followed in a redemption by the catalog's matches.
 	Of    []Target
 	Order SelectionOrder
 	// LineUnits caps the units of each line, Units those of all together; 0 is no cap.
 	LineUnits, Units int64
 }
 
-// SelectionOrder says which of the lines come first, and whether the others count. The numbers are stored in records:
+// SelectionOrder determines which lines are selected, and in what order. Values are persisted:
 // never renumber, only append.
 type SelectionOrder uint8
 
 const (
-	SelectEvery         SelectionOrder = 0 // as the order has them
-	SelectCheapest      SelectionOrder = 1 // only the line with the lowest price of a unit
+	SelectEvery         SelectionOrder = 0 // all, in line order
+	SelectCheapest      SelectionOrder = 1 // only the line with the lowest unit price
 	SelectDearest       SelectionOrder = 2
-	SelectCheapestFirst SelectionOrder = 3 // all, from the lowest price on
+	SelectCheapestFirst SelectionOrder = 3 // all, cheapest first
 	SelectDearestFirst  SelectionOrder = 4
 )
 
-// names reports a line that a selection is for.
+// names reports whether any selection matches the line.
 func (s *Scope) names(it *Item) bool {
 	return slices.ContainsFunc(s.Included, func(one Selection) bool { return anyMatches(one.Of, it) })
 }
 
-// has reports a line of which the scope may leave units.
+// has reports whether the line is in scope.
 func (s *Scope) has(it *Item) bool { return (s.Others || s.names(it)) && !s.excludes(it) }
 
-// excludes is true, too, where nobody can tell whether the line is in a collection.
+// excludes treats unknown collection membership as excluded.
 func (s *Scope) excludes(it *Item) bool {
 	return slices.ContainsFunc(s.Excluded, func(t Target) bool {
 		return t.matches(it) || t.Collection && it.Known != nil && it.Known.In(t.ID) == Unknown
 	})
 }
 
-// isWithin reports a line that the discount and all its scopes are for. One that a scope names need not be goods.
+// isWithin reports whether the discount and all its scopes cover the line. A scope can explicitly
+// include shipping.
 func (d *Discount) isWithin(it *Item) bool {
 	named := false
 	for i := range d.Scopes {
@@ -64,7 +65,7 @@ func (d *Discount) isWithin(it *Item) bool {
 	return d.isFor(it) || named && len(d.ApplicableTo) == 0
 }
 
-// narrow leaves of the parts the units that the scope selects.
+// narrow restricts the parts to the selected units.
 func (s *Scope) narrow(o *Order, r *Result) {
 	units := make([]int64, len(r.parts))
 	for i, p := range r.parts {
@@ -81,7 +82,7 @@ func (s *Scope) narrow(o *Order, r *Result) {
 	r.parts = slices.DeleteFunc(r.parts, func(p part) bool { return p.units == 0 })
 }
 
-// take raises the units of each part to what the selection has of it.
+// take raises each entry of units to the number that s selects.
 func (s *Selection) take(o *Order, r *Result, units []int64) {
 	var places []int
 	for i, p := range r.parts {
@@ -111,8 +112,8 @@ func (s *Selection) take(o *Order, r *Result, units []int64) {
 	}
 }
 
-// ofParts is a discount of the whole order as one of the parts that were chosen: it takes off them together what it
-// would take off an order that has nothing else.
+// ofParts converts a whole-order discount to an amount over the selected parts, as if they were the
+// entire order.
 func (d *Discount) ofParts(r *Result) *Discount {
 	var cost int64
 	for i := range r.parts {
@@ -141,7 +142,6 @@ func (d *Discount) knownScopes(items []Item) []Scope {
 	return scopes
 }
 
-// words say which lines the scope has, for a person.
 func (s *Scope) words() string {
 	var named []Target
 	for i := range s.Included {

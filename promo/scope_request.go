@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ScopeKey is the member of the rules under which a validation rule keeps its applicable_to. To an older version that is
-// a rule which it cannot read, so it lets nothing pass. Beside the rules it would overlook it, and discount all lines.
+// ScopeKey is the key under which applicable_to is stored within the rules. Older versions see an
+// unreadable rule and fail closed; a separate field would be ignored, discounting all lines.
 const ScopeKey = "$applicable_to"
 
 var selectionEffects = [...]string{
@@ -17,7 +17,8 @@ var selectionEffects = [...]string{
 	SelectCheapestFirst: wire.EffectApplyFromCheapest, SelectDearestFirst: wire.EffectApplyFromMostExpensive,
 }
 
-// readScope reads the applicable_to of a validation rule; nil where it names nothing. The error is a *wire.FieldError.
+// readScope parses a rule's applicable_to, returning nil if it is empty. An error is a
+// *wire.FieldError.
 func readScope(text []byte) (*Scope, error) {
 	var w wire.RuleTargetsAsked
 	if err := wire.Decode(text, &w); err != nil {
@@ -72,10 +73,11 @@ func readSelection(field string, w *wire.RuleTarget) (Selection, error) {
 	return s, nil
 }
 
-// Scope is what the rules leave to a discount; nil for all lines. Nobody writes into it.
+// Scope returns the read-only line restriction, or nil for all lines.
 func (r *Rules) Scope() *Scope { return r.scope }
 
-// ShownLines lists what a discount is for and what it is not for, each with the lines of an order. step is what it took off that.
+// ShownLines returns the included and excluded targets with their line indexes. step is the
+// discount's effect on the order.
 func (d *Discount) ShownLines(items []Item, step *Step) (to, notTo []wire.DiscountTarget) {
 	show := func(targets []Target, order SelectionOrder, counts func(line int) bool) []wire.DiscountTarget {
 		out := ShownTargets(targets)

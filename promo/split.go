@@ -7,28 +7,26 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// part is a line, or a part of one, that a discount is shared with.
+// part is a line, or some of its units, in an allocation.
 type part struct {
-	line   int   // index into Result.Lines; len(Lines) for what no line names
-	units  int64 // that are discounted
-	cost   int64 // what is left to pay for them
-	weight int64 // in proportion to which it shares
-	off    int64 // what it gets
+	line   int   // index into Result.Lines; len(Lines) for the unitemized amount
+	units  int64 // discounted units
+	cost   int64 // their remaining amount
+	weight int64
+	off    int64 // allocated discount
 }
 
-// remainder is what the floor of one part's share left over.
+// remainder is the fractional part of a share.
 type remainder struct {
 	left int64 // of the same denominator for all parts
 	part int   // index
 }
 
-// takeOffOrder takes off the order as a whole, and shares that over its lines in
-// proportion to what is left to pay for them. The rest of the order's
-// amount (shipping, tax, lines the caller did not send) takes part as one more
-// line, the last; its share is Result.UnitemisedDiscount.
+// takeOffOrder allocates an order-level discount across lines by remaining amount. The unitemized
+// amount (shipping, tax, omitted lines) acts as a last line, whose share is
+// Result.UnitemisedDiscount.
 //
-// Because off is at most what is left of the order, which is at most what is left
-// of all parts, no part gets more than it costs (M3).
+// Since off ≤ remaining total ≤ sum of the parts, no share exceeds its part (M3).
 func (r *Result) takeOffOrder(off int64) {
 	r.take(off, 0)
 	if len(r.Lines) == 0 {
@@ -48,10 +46,9 @@ func (r *Result) takeOffOrder(off int64) {
 	r.UnitemisedDiscount += r.parts[len(r.Lines)].off
 }
 
-// split adds whole to what the parts get, in proportion to their weights, by
-// largest remainder, ties by order. The shares add up to whole (M2), unless no
-// part has a weight. One of a whole that is at most the sum of the weights is at
-// most its weight, rounded up or not.
+// split allocates whole across the parts by weight, using largest remainder with ties in order.
+// Shares add up to whole (M2) unless all weights are zero. If whole is at most the total weight, no
+// share exceeds its weight.
 func (r *Result) split(whole int64) {
 	var weights int64
 	for i := range r.parts {
@@ -86,9 +83,8 @@ func (r *Result) split(whole int64) {
 	}
 }
 
-// splitByUnits shares whole in proportion to units. A part whose units cost less
-// than their share gives all that it costs, and the others share the rest: so
-// whole is reached as long as the parts together cost that much.
+// splitByUnits allocates whole by quantity, capping each part at its cost and redistributing the
+// excess. It reaches whole if the total cost allows.
 func (r *Result) splitByUnits(whole int64) {
 	for {
 		rest, units := whole, int64(0)
@@ -113,8 +109,7 @@ func (r *Result) splitByUnits(whole int64) {
 	}
 }
 
-// mustDiv takes the result of a division that cannot fail: the weights are
-// amounts or units, and a share of the whole is at most the whole.
+// mustDiv unwraps a division that cannot overflow, since a share never exceeds the whole.
 func mustDiv(quotient, rest int64, ok bool) (int64, int64) {
 	if !ok {
 		panic("M5: a share exceeds the whole")

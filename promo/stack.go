@@ -2,34 +2,31 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Stack applies several codes to one order, one after the other: each takes off
-// what those before it left (M7). The caller decides their order.
+// Stack applies codes to an order in the caller's sequence, each to the remaining total (M7). On an
+// order of 1000:
 //
-//	percent 10, then amount 100, off 1000: 100 and 100, 800 are left
-//	amount 100, then percent 10, off 1000: 100 and 90, 810 are left
+//	10 % then 100 off: 100 and 100, leaving 800
+//	100 off then 10 %: 100 and 90, leaving 810
 //
-// Start it, give it the codes, read Steps and Result. A code that is refused
-// leaves the stack as it was, and the next may follow: the caller decides whether
-// one refusal is the end of all.
+// Call Start, apply the codes, then read Steps and Result. A declined code leaves the stack
+// unchanged, so the caller may continue.
 //
-// The payment of a gift card is final only when the shard has looked at its
-// balance. If it was less than its step says, run the stack again, with that
-// amount as the card's Credits and Balance: what comes before is the same, and
-// what follows is computed from what was really left.
+// A gift card payment is final only once the shard checks the balance. If the debit was lower than
+// its step, rerun the stack with that amount as Credits and Balance; only the later steps are
+// affected.
 //
-// A stack belongs to one goroutine. It reads the order and the discounts as long
-// as it is used, and allocates nothing once it has been used for so much.
+// A Stack is not safe for concurrent use. It references the order and discounts while in use, and
+// does not allocate once its buffers have grown.
 type Stack struct {
 	order   *Order
-	refusal coupon.Outcome // of the order: no code can help it
+	refusal coupon.Outcome // order-level decline, returned for every code
 	result  Result
 	steps   []Step
-	lines   []Line // those of result as they were before the present step
+	lines   []Line // result.Lines before the current step
 }
 
-// Start begins again with an order before any discount; nil is no order. Its
-// refusals are InvalidAmount, MissingAmount and CurrencyMismatch. They are then
-// those of every code, too: the currency that the order expects is expected for all.
+// Start resets the stack to an undiscounted order, which may be nil. If it returns InvalidAmount,
+// MissingAmount or CurrencyMismatch, so does every code.
 func (s *Stack) Start(o *Order) coupon.Outcome {
 	s.order, s.refusal, s.steps = o, coupon.OK, s.steps[:0]
 	s.result.reset()
@@ -42,8 +39,7 @@ func (s *Stack) Start(o *Order) coupon.Outcome {
 	return s.refusal
 }
 
-// Discount applies a discount that has passed Validate. Its refusals are those of
-// Discount.Evaluate.
+// Discount applies a validated discount. It declines like Discount.Evaluate.
 func (s *Stack) Discount(d *Discount) coupon.Outcome {
 	switch {
 	case s.refusal != coupon.OK:
@@ -66,7 +62,7 @@ func (s *Stack) Discount(d *Discount) coupon.Outcome {
 	return s.end(d, &before, refusal)
 }
 
-// Gift pays with a gift card. Its refusals are those of EvaluateGift.
+// Gift pays with a gift card. It declines like EvaluateGift.
 func (s *Stack) Gift(g Gift) coupon.Outcome {
 	if s.refusal != coupon.OK {
 		return s.refusal
@@ -81,9 +77,9 @@ func (s *Stack) Gift(g Gift) coupon.Outcome {
 	return s.end(nil, &before, refusal)
 }
 
-// Repeat does once more what a step did to the same order in another stack, where other steps came before it. It
-// takes as much off, or what is left. With sameLines it takes off each line what it took off that then, if there
-// is so much left of all of them; else each line has its share, and first the goods if the discount means them.
+// Repeat reapplies a step from another stack of the same order, capped at the remaining total. With
+// sameLines it keeps the line allocation if that still fits. Otherwise it reallocates, starting
+// with merchandise for OfGoods discounts.
 func (s *Stack) Repeat(step *Step, sameLines bool) {
 	before := s.begin()
 	if sameLines && step.padded(len(s.result.Lines)).replay(&s.result) {
@@ -106,32 +102,31 @@ func (s *Stack) Repeat(step *Step, sameLines bool) {
 	s.end(step.Discount, &before, coupon.OK)
 }
 
-// GiftMaximum is the most that a card may pay here, whatever it holds: also of one
-// that Gift refuses because it holds too little.
+// GiftMaximum returns the most a card may pay regardless of its balance, even if Gift would decline
+// it.
 func (s *Stack) GiftMaximum(g Gift) int64 { return g.maximum(&s.result) }
 
-// Steps are what the codes did that were not refused, in their order. They and
-// their slices are the stack's, until Start.
+// Steps returns the applied steps in order. The stack owns them, and they are valid until Start.
 func (s *Stack) Steps() []Step { return s.steps }
 
-// Result is the order after all steps. It is the stack's: it changes with the next
-// step. One code alone gives what Evaluate or EvaluateGift gives.
+// Result returns the order after all steps. The stack owns it, and the next step modifies it. For
+// one code it equals the result of Evaluate or EvaluateGift.
 func (s *Stack) Result() *Result { return &s.result }
 
-// begin remembers the order as it is.
+// begin snapshots the result.
 func (s *Stack) begin() Result {
 	s.lines = append(s.lines[:0], s.result.Lines...)
 	return s.result
 }
 
-// end records the step, unless it was refused.
+// end records the step, or reverts it if declined.
 func (s *Stack) end(d *Discount, before *Result, refusal coupon.Outcome) coupon.Outcome {
 	if refusal != coupon.OK {
 		s.takeBack(before)
 		return refusal
 	}
 	if len(s.steps) < cap(s.steps) {
-		s.steps = s.steps[:len(s.steps)+1] // with the slices of an earlier use
+		s.steps = s.steps[:len(s.steps)+1] // reuse the old step's slices
 	} else {
 		s.steps = append(s.steps, Step{})
 	}
@@ -144,7 +139,7 @@ func (s *Stack) end(d *Discount, before *Result, refusal coupon.Outcome) coupon.
 	return coupon.OK
 }
 
-// takeBack makes the result what it was, and keeps the memory that it has grown to.
+// takeBack restores a snapshot, keeping grown buffers.
 func (s *Stack) takeBack(before *Result) {
 	r := &s.result
 	added := r.Added[:len(before.Added)]

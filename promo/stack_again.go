@@ -6,11 +6,10 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// An order that changes is computed again, with codes that it has had before. One that is sold already has what the shop gave.
+// Reapplying codes to a changed order, and recording the discounts granted in an offline sale.
 
-// DiscountAtMost is Discount for a code that may take no more than most. had is what the code took off each line before:
-// that goes first to the same lines, so that others, added at the full price, are refunded at it; what is more than that is
-// shared.
+// DiscountAtMost is like Discount with a cap. had is the previous line allocation, which is filled
+// first so that lines added at full price are refunded at full price. Any excess is shared.
 func (s *Stack) DiscountAtMost(d *Discount, most int64, had []int64) coupon.Outcome {
 	before := s.result
 	refusal := s.Discount(d)
@@ -40,7 +39,7 @@ func (s *Stack) DiscountAtMost(d *Discount, most int64, had []int64) coupon.Outc
 	return s.end(step.Discount, &before, coupon.OK)
 }
 
-// shareAtMost shares what a step may take at most.
+// shareAtMost allocates a capped step across its lines.
 func (r *Result) shareAtMost(step *Step, most int64, had []int64) []int64 {
 	r.parts = r.parts[:0]
 	rest, before := step.Taken(), int64(0)
@@ -61,9 +60,9 @@ func (r *Result) shareAtMost(step *Step, most int64, had []int64) []int64 {
 	return r.shares()[:len(step.Lines)]
 }
 
-// AsGiven has the last discount take off what a shop has given for it: amount, and of that lines[i] off line i. Without lines
-// it is shared as the discount was, or over the goods where it is more. It adds nothing to the order. False: less is left of
-// the order or of a line, and the discount is undone.
+// AsGiven overrides the last discount with the amount a shop granted, of which lines[i] is on line
+// i. Without lines, amount is allocated like the discount or, if larger, across the merchandise. No
+// units are added. If the order or a line is too small, it undoes the discount and returns false.
 func (s *Stack) AsGiven(amount int64, lines []int64) bool {
 	was := s.steps[len(s.steps)-1]
 	adds := slices.ContainsFunc(was.Units, func(u StepUnits) bool { return u.Added > 0 })
@@ -97,7 +96,7 @@ func (s *Stack) AsGiven(amount int64, lines []int64) bool {
 	return s.end(step.Discount, &before, coupon.OK) == coupon.OK
 }
 
-// Undo takes back what the last code did.
+// Undo removes the last step.
 func (s *Stack) Undo() {
 	s.steps = s.steps[:len(s.steps)-1]
 	if Replay(s.order, s.steps, &s.result) != coupon.OK {
@@ -105,7 +104,7 @@ func (s *Stack) Undo() {
 	}
 }
 
-// Nothing records that a code takes nothing off.
+// Nothing records a step with no effect.
 func (s *Stack) Nothing(d *Discount) {
 	before := s.begin()
 	s.end(d, &before, coupon.OK)

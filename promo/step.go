@@ -6,37 +6,34 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Step is what one code of a stack did to the order. With the order, the steps say
-// everything that the stack's Result says (M7), so a record of them is enough to
-// show the order again, and to give a part of it back.
+// Step is one code's effect on an order. The order and its steps determine the Result (M7), so they
+// suffice to display or refund it.
 type Step struct {
-	Discount *Discount // what the code gives; nil for a gift card
+	Discount *Discount // nil for a gift card
 
-	Base        int64 // what was left to pay before the step: what it was computed from
-	Order       int64 // taken off the order as a whole
-	Items       int64 // taken off single lines; a step takes off one or the other
-	GiftMaximum int64 // of a gift card: what it may pay here, whatever its balance
+	Base        int64 // remaining total before the step
+	Order       int64 // order-level amount
+	Items       int64 // item-level amount; exclusive with Order
+	GiftMaximum int64 // see Result.GiftMaximum
 
-	// Lines are the shares of either that fall on each line. The rest of Order falls on
-	// no line.
+	// Lines holds each line's share. The rest of Order is unitemized.
 	Lines []int64
-	Units []StepUnits // what a Unit discount did, in the order of the lines
+	Units []StepUnits // free units, in line order
 }
 
-// StepUnits are units of one line that a step made free.
+// StepUnits records the units of one line that a step made free.
 type StepUnits struct {
 	Line  int   // index into Result.Lines
-	Free  int64 // all that the step made free
-	Added int64 // those of them that it added
-	Cost  int64 // what the added ones would have cost: the line grew by it
-	New   Item  // what the line is of, where the step made it; its quantity is Added
+	Free  int64 // total units made free
+	Added int64 // the part of Free that was added
+	Cost  int64 // value of the added units, by which the line grew
+	New   Item  // the item, if the step created the line; its quantity is Added
 }
 
-// Taken is all that the step took off the order.
+// Taken returns the step's total amount.
 func (s *Step) Taken() int64 { return s.Order + s.Items }
 
-// record writes into s what became of r since it was before, with the lines that
-// it had then.
+// record sets s to the difference between r and the snapshot in before and lines.
 func (s *Step) record(before, r *Result, lines []Line) {
 	s.Base = before.TotalAmount
 	s.Order = r.AppliedDiscountAmount - before.AppliedDiscountAmount
@@ -61,10 +58,9 @@ func (s *Step) record(before, r *Result, lines []Line) {
 	}
 }
 
-// Replay writes into r what the steps did to the order, without computing any of
-// them again: so an order looks the same after a year, whatever became of the
-// arithmetic since. InvalidAmount says that the steps are not of this order; the
-// other refusals are the order's.
+// Replay applies recorded steps to r without re-evaluating them, so results survive changes to the
+// pricing rules. It returns InvalidAmount if the steps do not match the order, or the order's own
+// decline.
 func Replay(o *Order, steps []Step, r *Result) coupon.Outcome {
 	r.reset()
 	refusal := coupon.OK
@@ -82,15 +78,15 @@ func Replay(o *Order, steps []Step, r *Result) coupon.Outcome {
 	return refusal
 }
 
-// MovedStep is a step for another order than the one that it was done to.
+// MovedStep is a step remapped to another order.
 type MovedStep struct {
 	Step
-	Added []int // where the lines are by now that codes of its order have added
+	Added []int // new indexes of the lines added by the original order's codes
 }
 
-// Moved is the step for an order that has so many lines by now, some of which codes of other requests have added. It was done
-// to an order of so many ordered lines, and added says where those are that codes before it had added there. same: both have
-// the same ordered lines. False: the step does not fit.
+// Moved remaps s from an order of ordered lines to one of now lines, including those added by other
+// requests. added holds the new indexes of lines added by earlier steps, and same reports that the
+// ordered lines match. It returns false if the step does not fit.
 func (s *Step) Moved(ordered, now int, added []int, same bool) (m MovedStep, fits bool) {
 	m = MovedStep{*s, slices.Clone(added)}
 	if m.Units = slices.Clone(s.Units); !same && slices.ContainsFunc(s.Lines[:min(ordered, len(s.Lines))], func(off int64) bool { return off != 0 }) {
@@ -126,7 +122,7 @@ func (s *Step) Moved(ordered, now int, added []int, same bool) (m MovedStep, fit
 	return m, true
 }
 
-// padded is the step for an order that has at least so many lines, of which it left the last ones alone.
+// padded returns s with Lines zero-padded to at least the given length.
 func (s *Step) padded(lines int) *Step {
 	for i := range s.Units {
 		lines = max(lines, s.Units[i].Line+1)
@@ -136,7 +132,7 @@ func (s *Step) padded(lines int) *Step {
 	return &out
 }
 
-// replay does the step again, and gives false where it does not fit.
+// replay applies s to r and reports whether it fits.
 func (s *Step) replay(r *Result) bool {
 	for i := range s.Units {
 		if !s.Units[i].replay(r) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Target names lines of an order by the product or SKU that they are of, or by a collection.
+// Target selects order lines by product, SKU or collection.
 type Target struct {
 	SKU        bool   // a SKU; otherwise a product, with all its SKUs
 	Collection bool   // a collection of products and SKUs, which ID names
@@ -13,15 +13,15 @@ type Target struct {
 	SourceID   string // the id in the shop
 }
 
-// The names of the sorts of a target in the API.
+// API names of target types.
 const (
 	objectProduct    = "product"
 	objectSKU        = "sku"
 	objectCollection = "products_collection"
 )
 
-// ParseTarget reads what a request names. No object means a product. Its error is
-// a *wire.FieldError below path.
+// ParseTarget builds a Target from request fields. object defaults to product. An error is a
+// *wire.FieldError under path.
 func ParseTarget(path, object, id, sourceID string) (Target, error) {
 	t := Target{SKU: object == objectSKU, Collection: object == objectCollection, ID: id, SourceID: sourceID}
 	switch object {
@@ -37,7 +37,7 @@ func ParseTarget(path, object, id, sourceID string) (Target, error) {
 	return t, invalid(path+".object", "must be a product, SKU or products_collection")
 }
 
-// Object gives the API's name for the sort of the target.
+// Object returns the API name of the target's type.
 func (t *Target) Object() string {
 	switch {
 	case t.SKU:
@@ -48,11 +48,11 @@ func (t *Target) Object() string {
 	return objectProduct
 }
 
-// Covers reports whether a line is of what the target names.
+// Covers reports whether t matches the line.
 func (t *Target) Covers(it *Item) bool { return t.matches(it) }
 
-// matches says whether a line is of what the target names. A line without a SKU
-// of its own may carry that of the shop as its source id.
+// matches reports whether t selects the line. A line without a SKU ID may carry the shop's SKU as
+// its source ID.
 func (t *Target) matches(it *Item) bool {
 	switch {
 	case t.Collection:
@@ -71,13 +71,15 @@ func (t *Target) matches(it *Item) bool {
 	return it.Known != nil && (t.ID != "" && it.Known.Is(t.SKU, t.ID) || t.SourceID != "" && it.Known.Is(t.SKU, t.SourceID))
 }
 
-// unnamedLines is the source id by which a recorded discount means lines without an id: a collection may have had them.
+// unnamedLines is the recorded source ID for lines without IDs, which a collection may have
+// matched.
 const unnamedLines = "scrip:unnamed"
 
-// withoutSKU is the source id by which it means the lines of a product that name no SKU: the collection may not have each.
+// withoutSKU is the recorded source ID for a product's lines without a SKU, since a collection may
+// not contain every SKU.
 const withoutSKU = "scrip:no-sku"
 
-// linePlace begins the source id by which a recorded discount means one line of its order, and no other of that name.
+// linePlace prefixes the recorded source ID that selects one line by position.
 const linePlace = "scrip:line:"
 
 func targetAt(place int) Target { return Target{SourceID: linePlace + strconv.Itoa(place)} }
@@ -86,8 +88,7 @@ func (t *Target) isPlace() bool { return strings.HasPrefix(t.SourceID, linePlace
 
 func (t *Target) names(id string) bool { return id != "" && (id == t.ID || id == t.SourceID) }
 
-// anyMatches says whether one of the targets names the line. No targets name
-// every line.
+// anyMatches reports whether any target matches the line. An empty list matches all.
 func anyMatches(targets []Target, it *Item) bool {
 	for i := range targets {
 		if targets[i].matches(it) {
@@ -113,7 +114,7 @@ func validateTargets(path string, targets []Target) error {
 	return nil
 }
 
-// targetWords lists what targets name, for a person.
+// targetWords formats targets for a message.
 func targetWords(targets []Target) string {
 	if len(targets) == 0 {
 		return "any product"
@@ -124,7 +125,7 @@ func targetWords(targets []Target) string {
 		if name == "" {
 			name = targets[i].ID
 		}
-		if len(names) == 0 || names[len(names)-1] != name { // one id may stand for a product and an SKU
+		if len(names) == 0 || names[len(names)-1] != name { // one ID may appear as both product and SKU
 			names = append(names, name)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Counted is what the discount gives for free, but for shipping, and to how many articles it is limited.
+// Counted returns the discount's free units, other than shipping, and its quantity caps.
 func (d *Discount) Counted() (all []wire.TermsUnits) {
 	add := func(holds bool, kind string, count int64, of []wire.NamedGoods) {
 		if holds {

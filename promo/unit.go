@@ -7,9 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// freeUnits makes units free, those of one product or of several. Added units
-// raise the order's amount and its discount alike, so the customer pays no more
-// than before.
+// freeUnits applies a Unit discount. Added units raise the amount and discount equally, leaving the
+// total unchanged.
 func (d *Discount) freeUnits(o *Order, r *Result) coupon.Outcome {
 	var one [1]FreeUnits
 	units := d.free(&one)
@@ -30,13 +29,13 @@ func (d *Discount) freeUnits(o *Order, r *Result) coupon.Outcome {
 	return coupon.OK
 }
 
-// Gives reports a line that has what the discount makes free.
+// Gives reports whether the line is a product that d makes free.
 func (d *Discount) Gives(it *Item) bool {
 	var one [1]FreeUnits
 	return d.Kind == Unit && slices.ContainsFunc(d.free(&one), func(u FreeUnits) bool { return u.matches(it) })
 }
 
-// free is what a Unit discount gives; one is memory for it.
+// free returns a Unit discount's products, using the argument as storage for a single one.
 func (d *Discount) free(one *[1]FreeUnits) []FreeUnits {
 	units := d.Units
 	if d.Effect != AddManyItems {
@@ -52,11 +51,10 @@ func (d *Discount) free(one *[1]FreeUnits) []FreeUnits {
 	return units
 }
 
-// freeOfOrder frees up to wanted units that the order already has, line by line
-// in its order, and gives how many are still wanted: with ADD_NEW_ITEMS all. Of
-// what was bought for the discount it frees no more than spare. What is taken off
-// stops at what is left to pay: the order's own amount may be below the sum of
-// its lines (M1). Of goods the units for which the least is left to pay come first.
+// freeOfOrder makes up to wanted ordered units free and returns the number still wanted (all, for
+// ADD_NEW_ITEMS). At most spare qualifying units are used. Lines are taken in order or, with
+// OfGoods, cheapest first. The discount is capped at the remaining total, which may be below the
+// sum of the lines (M1).
 func (d *Discount) freeOfOrder(u *FreeUnits, o *Order, r *Result, wanted, spare int64) (still, stillSpare int64) {
 	if u.Effect != AddMissingItems {
 		return wanted, spare
@@ -95,8 +93,8 @@ func (d *Discount) freeOfOrder(u *FreeUnits, o *Order, r *Result, wanted, spare 
 	return wanted, spare
 }
 
-// isElsewhere reports shipping that no line of the order has, and that is in its amount: nobody can tell how much of
-// that it is, so it cannot be free.
+// isElsewhere reports whether shipping is part of the unitemized amount. Its price is then unknown,
+// so it cannot be waived.
 func (u *FreeUnits) isElsewhere(o *Order, r *Result) bool {
 	if !u.ofGoods || !isShipping(u.UnitType) || len(o.Items) == 0 || o.lacksPrices() {
 		return false
@@ -111,8 +109,7 @@ func (u *FreeUnits) isElsewhere(o *Order, r *Result) bool {
 	return rest > 0
 }
 
-// costOf is what is left to pay for some units of a line that are not free,
-// rounded half up; all of them cost what is left of the line.
+// costOf prorates a line's remaining amount to some of its non-free units, rounding half up.
 func (r *Result) costOf(line *Line, units int64) int64 {
 	coin := int64(1)
 	if r.coin > 1 && line.TotalAmount()%r.coin == 0 {
@@ -125,9 +122,8 @@ func (r *Result) costOf(line *Line, units int64) int64 {
 	return cost * coin
 }
 
-// add puts count free units into the order: into the first matching line that is
-// plainly quantity × price, else as a line of their own. It gives false where the
-// order would exceed coupon.AmountMax.
+// add adds free units to the first matching line if its amount is quantity × price, or else as a
+// new line. It returns false above coupon.AmountMax.
 func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 	price, into := u.price(o, r)
 	cost, ok := coupon.MulAmount(price, count)
@@ -155,10 +151,8 @@ func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 	return true
 }
 
-// price says what one added unit costs and into which line it goes (−1: a line of
-// its own). The order's price of the product wins over the one that the discount
-// remembers: it is the price that this customer sees today. Unknown, it is zero,
-// and the unit is free either way.
+// price returns the price of an added unit and its line, or −1 for a new line. The order's price
+// overrides the discount's, being the one the customer sees. An unknown price is zero.
 func (u *FreeUnits) price(o *Order, r *Result) (price int64, into int) {
 	like := -1
 	for i := range r.Lines {
@@ -180,13 +174,12 @@ func (u *FreeUnits) price(o *Order, r *Result) (price int64, into int) {
 	return price, -1
 }
 
-// isBefore says which of several lines of a product is the one that free units are like, whatever their order.
+// isBefore picks among a product's lines independently of their order.
 func isBefore(a, b *Item) bool {
 	return cmp.Or(cmp.Compare(a.Price, b.Price), compareNames(a, b), cmp.Compare(a.Quantity, b.Quantity)) < 0
 }
 
-// matches says whether a line of the order is what the discount makes free. A
-// discount on a SKU does not match other SKUs of the same product.
+// matches reports whether the line is the free product. A SKU does not match sibling SKUs.
 func (u *FreeUnits) matches(it *Item) bool {
 	if u.ofGoods && it.Role == RoleShipping && isShipping(u.UnitType) {
 		return true
@@ -197,7 +190,7 @@ func (u *FreeUnits) matches(it *Item) bool {
 	return u.names(it.ProductID, &u.Product) || u.names(it.SourceID, &u.Product) || u.names(it.SKUID, &u.Product)
 }
 
-// names says whether id is one of the ids under which the discount knows ref.
+// names reports whether id identifies ref or the unit type.
 func (u *FreeUnits) names(id string, ref *Ref) bool {
 	return id != "" && (id == u.UnitType || id == ref.ID || id == ref.SourceID)
 }

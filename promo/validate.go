@@ -11,9 +11,8 @@ import (
 
 const amountRange = "must be from 1 to 9007199254740991"
 
-// Validate says whether Evaluate may be asked. Its error is a *wire.FieldError with
-// a path that starts with "discount". A field that does not belong to the type
-// and the effect is refused: it would be a second discount that is never given.
+// Validate checks that d can be evaluated. Fields foreign to its kind and effect are rejected
+// rather than ignored. An error is a *wire.FieldError whose path starts with "discount".
 func (d *Discount) Validate() error {
 	if err := d.validate(); err != nil {
 		return err
@@ -21,7 +20,7 @@ func (d *Discount) Validate() error {
 	return d.validateSize()
 }
 
-// validate is Validate without a bound of the whole.
+// validate is Validate without the size limit.
 func (d *Discount) validate() error {
 	if d.Kind < Amount || d.Kind > Unit {
 		return invalid("discount.type", "is not a type of discount")
@@ -47,8 +46,7 @@ func (d *Discount) validate() error {
 	return d.validateMoney()
 }
 
-// takes says which combinations of type and effect mean something. To split an
-// amount over lines, or to take it off every unit, needs an amount.
+// takes reports whether kind k supports effect e.
 func takes(k Kind, e Effect) bool {
 	switch e {
 	case ApplyToOrder, ApplyToItems, ApplyToCheapest, ApplyToMostExpensive, ApplyToEvery:
@@ -71,9 +69,8 @@ func effectsOf(k Kind) string {
 	return strings.Join(names, ", ")
 }
 
-// validateNumbers holds one table of the numeric fields outside of Unit: which
-// types have each, and the range in which it means something. In another type it
-// must be zero.
+// validateNumbers checks the range of each non-Unit numeric field, and that it is zero for other
+// kinds.
 func (d *Discount) validateNumbers() error {
 	const limitRange = amountRange + ", or absent"
 	fields := [...]struct {
@@ -101,7 +98,6 @@ func (d *Discount) validateNumbers() error {
 	return nil
 }
 
-// kindSet is the types of discount that have a field.
 type kindSet uint8
 
 func kinds(all ...Kind) (s kindSet) {
@@ -113,7 +109,7 @@ func kinds(all ...Kind) (s kindSet) {
 
 func (s kindSet) has(k Kind) bool { return s&(1<<k) != 0 }
 
-// validateScope refuses what only means something for single lines.
+// validateScope rejects line-level fields on other effects.
 func (d *Discount) validateScope() error {
 	switch {
 	case d.AggregatedAmountLimit != 0 && (!d.Effect.onItems() || d.Effect.once()):
@@ -126,8 +122,8 @@ func (d *Discount) validateScope() error {
 	return validateTargets("discount.applicable_to", d.ApplicableTo)
 }
 
-// validateSize holds the lists together against what is stored with a code. The
-// rest is bounded field by field.
+// validateSize checks discounts with lists against DiscountBytesMax. Others are bounded by their
+// field limits.
 func (d *Discount) validateSize() error {
 	var longest string
 	switch {

@@ -13,35 +13,34 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// Bounds of the questions that the packages above ask other nodes (P10).
+// Limits on application RPCs (P10).
 const (
-	// questionBytesMax and answerBytesMax share a connection with heartbeats, which they must
-	// not hold up: what is larger is a file.
+	// RPCs share a connection with heartbeats and must not delay them. Use Fetch for larger
+	// payloads.
 	questionBytesMax = 1 << 20
 	answerBytesMax   = 4 << 20
-	// questionsMax is how many questions of all other nodes are answered at a time.
+	// questionsMax limits concurrent inbound RPCs across all peers.
 	questionsMax = 64
-	// askWait is for who sets no deadline.
+	// askWait applies when the context has no deadline.
 	askWait = 10 * time.Second
 )
 
-// Starting is in what a node says that has opened its network, and not yet its data.
+// Starting appears in errors from a node that has opened its network but not yet its data.
 const Starting = "it is starting"
 
-// ErrNoAnswer: the other node has not answered. It may have done what it was asked for.
+// ErrNoAnswer means that the peer did not respond. It may have handled the request.
 var ErrNoAnswer = errors.New("no response")
 
-// handlers answer questions of one kind each. They belong to the host, so that a node can
-// ask itself, also when it is alone.
+// handlers dispatches RPCs by kind. The host owns it, so a standalone node can call itself.
 type handlers struct {
-	places chan struct{} // one for each question that is being answered
-	files  chan struct{} // and for each file
+	places chan struct{} // semaphore for RPCs
+	files  chan struct{} // semaphore for file transfers
 
 	mu    sync.RWMutex // guards the fields below
 	quiet bool
 	tell  map[uint8]func(ctx context.Context, from string, question []byte) ([]byte, error)
 	write map[uint8]func(ctx context.Context, from string, question []byte, w io.Writer) error
-	// running are handlers at work. Who adds one holds mu, and has seen that quiet is not set.
+	// running counts active handlers. Add only while holding mu, and not after stop.
 	running sync.WaitGroup
 	ctx     context.Context
 	cancel  context.CancelFunc
@@ -57,9 +56,9 @@ func newHandlers() *handlers {
 	return a
 }
 
-// Handle has f answer the questions of a kind that other nodes ask with Ask. from is the node
-// that asks. ctx ends when nobody waits for the answer any more, or this node closes. f runs
-// on a goroutine of its own, beside others, and gets nothing that somebody else uses.
+// Handle registers f for requests of the given kind sent with Ask. Calls to f run concurrently and
+// own their arguments; from is the calling node. ctx is canceled when the request expires or this
+// node closes.
 func (h *Host) Handle(kind uint8, f func(ctx context.Context, from string, question []byte) ([]byte, error)) {
 	h.handlers.mu.Lock()
 	defer h.handlers.mu.Unlock()
@@ -67,12 +66,11 @@ func (h *Host) Handle(kind uint8, f func(ctx context.Context, from string, quest
 	h.handlers.tell[kind] = f
 }
 
-// Ask asks a node of the cluster, which may be this one, and returns what its handler does.
-// The deadline of ctx travels along. The question is handed over: the caller must not touch
-// it again.
+// Ask sends an RPC to a node, which may be this one, and returns its handler's result. It
+// propagates the deadline of ctx and takes ownership of the request bytes.
 //
-// ErrNoAnswer means that the handler may have run, or may still. Every other error means that
-// it has not, or is what it returned.
+// ErrNoAnswer means that the handler may have run or may still run. Any other error either came
+// from the handler or means that it did not run.
 func (h *Host) Ask(ctx context.Context, node string, kind uint8, question []byte) ([]byte, error) {
 	fail := func(err error) ([]byte, error) { return nil, fmt.Errorf("query node %s: %w", node, err) }
 	if err := h.mayAsk(ctx, node, question); err != nil {
@@ -93,7 +91,6 @@ func (h *Host) Ask(ctx context.Context, node string, kind uint8, question []byte
 	return answer, nil
 }
 
-// mayAsk returns why a question cannot be asked.
 func (h *Host) mayAsk(ctx context.Context, node string, question []byte) error {
 	switch {
 	case h.failStop.failed.Load():
@@ -108,15 +105,14 @@ func (h *Host) mayAsk(ctx context.Context, node string, question []byte) error {
 	return nil
 }
 
-// patienceOf is how long the answer to a question is worth something.
 func patienceOf(ctx context.Context, otherwise time.Duration) time.Duration {
 	if until, ok := ctx.Deadline(); ok {
-		return max(time.Until(until), time.Millisecond) // 0 would mean the usual time
+		return max(time.Until(until), time.Millisecond) // 0 would select the default
 	}
 	return otherwise
 }
 
-// noAnswer says in an error of peers.ask whether the question may have been answered.
+// noAnswer wraps an error from peers.ask in ErrNoAnswer if the handler may have run.
 func noAnswer(ctx context.Context, err error) error {
 	if err == nil {
 		return nil
@@ -128,13 +124,13 @@ func noAnswer(ctx context.Context, err error) error {
 	if ended := context.Cause(ctx); ended != nil {
 		err = ended
 	} else if _, ok := ctx.Deadline(); ok && errors.Is(err, errNoAnswer) {
-		err = context.DeadlineExceeded // two timers of one instant
+		err = context.DeadlineExceeded // the RPC timer fired just before the context's
 	}
 	return fmt.Errorf("%w: %w", ErrNoAnswer, err)
 }
 
-// Nodes are the members of the group with the lowest id, in which every node of the cluster
-// is; this node among them. A node that is alone, or has not joined yet, is the only one.
+// Nodes returns the members of the lowest-numbered group, which includes every node. A node that is
+// standalone or has not joined yet returns only itself.
 func (h *Host) Nodes() []string {
 	for _, m := range h.members() {
 		if m.nodes == nil {
@@ -148,8 +144,8 @@ func (h *Host) Nodes() []string {
 	return []string{h.NodeID()}
 }
 
-// StopAnswering ends all handlers, and lets no other one begin. Who closes what they use calls
-// it before.
+// StopAnswering cancels and waits for running handlers, and rejects new requests. Call it before
+// closing resources that handlers use.
 func (h *Host) StopAnswering() { h.handlers.stop() }
 
 func (a *handlers) stop() {
@@ -160,8 +156,8 @@ func (a *handlers) stop() {
 	a.running.Wait()
 }
 
-// begin lets a handler run, with a context that ends with ctx or this node. end is called when
-// it has returned.
+// begin admits a handler and returns a context that is also canceled by stop. Call end when the
+// handler returns.
 func (a *handlers) begin(ctx context.Context, places chan struct{}) (_ context.Context, end func(), err error) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -184,7 +180,6 @@ func (a *handlers) begin(ctx context.Context, places chan struct{}) (_ context.C
 	}, nil
 }
 
-// answer runs a handler.
 func (a *handlers) answer(ctx context.Context, from string, kind uint8, question []byte) ([]byte, error) {
 	a.mu.RLock()
 	f := a.tell[kind]
@@ -204,7 +199,7 @@ func (a *handlers) answer(ctx context.Context, from string, kind uint8, question
 	return answer, err
 }
 
-// question answers one of another node, beside the goroutine that brought it.
+// question serves a peer's RPC on a new goroutine.
 func (p *peers) question(in inbound) {
 	if !p.begin() {
 		return
@@ -225,7 +220,7 @@ func (p *peers) question(in inbound) {
 		} else {
 			answer, err = p.handlers.answer(ctx, in.from, kind, question)
 		}
-		if ctx.Err() == nil { // otherwise who asked has stopped waiting, and knows why
+		if ctx.Err() == nil { // otherwise the caller has timed out
 			in.reply(answer, err)
 		}
 	}()

@@ -8,18 +8,16 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// backoff is how much longer than usual a group waits for other nodes. On machines or networks that are
-// slower than the timeouts every election would come too late, and every leader give up: nobody would
-// lead, for as long as that lasts. So when raft gives up again and again although others do answer, only
-// late, all its timeouts double each time, up to backoffMost times the usual ones. They go back when
-// nothing of that kind has happened for backoffCalm.
+// backoff scales a group's raft timeouts. If machines or networks are slower than the timeouts, no
+// leader can be elected or retained. So when raft repeatedly times out although peers do respond,
+// only late, each failure doubles the timeouts, up to a factor of backoffMost. They halve again
+// after each quiet period of backoffCalm.
 //
-// Who hears nothing at all is cut off, or the others are gone: waiting longer would only make the next
-// failure last longer. When such a cut is over, what was on its way arrives late, and the answers to what is
-// asked then do not. So the newest answer of each node counts, and where enough of them came in time it is
-// not slowness that has made raft give up.
+// Silence indicates a partition or dead peers, where longer timeouts would only prolong the next
+// outage. When a partition heals, old responses arrive late but new ones do not, so only each
+// peer's latest response counts.
 //
-// No promise rests on a timeout. The price is that a leader whose machine is gone is missed later.
+// Safety never depends on a timeout. The cost is slower detection of a dead leader.
 type backoff struct {
 	factor atomic.Int64 // 0 counts as 1
 
@@ -27,11 +25,11 @@ type backoff struct {
 	raft  *raft.Raft // nil before begin and after end
 	usual time.Duration
 	calm  *time.Timer
-	once  time.Time // when others were last slow for the first time; a pause of this process looks the same
+	once  time.Time // first sign of slow peers; ignored, since a local pause looks the same
 	last  map[raft.ServerID]heard
 }
 
-// heard is the newest answer of another node.
+// heard records a peer's latest response.
 type heard struct {
 	at   time.Time
 	late bool
@@ -40,7 +38,7 @@ type heard struct {
 const (
 	backoffMost = 8
 	backoffCalm = time.Minute
-	// backoffAgain is within how many usual timeouts raft gives up again where others are slow.
+	// backoffAgain is the window, in base timeouts, within which a second failure triggers backoff.
 	backoffAgain = 10
 )
 
@@ -59,11 +57,10 @@ func (b *backoff) end() {
 	}
 }
 
-// by is the factor.
 func (b *backoff) by() time.Duration { return time.Duration(max(1, b.factor.Load())) }
 
-// answered is told how long another node took. Half of the usual timeout is late: heartbeats go out a few
-// times in that.
+// answered records a peer's response time. More than half the timeout, which spans several
+// heartbeats, counts as late.
 func (b *backoff) answered(node raft.ServerID, took time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -72,7 +69,7 @@ func (b *backoff) answered(node raft.ServerID, took time.Duration) {
 	}
 }
 
-// gaveUp is called when raft has given up waiting for others, as a leader or a candidate.
+// gaveUp is called when a leader or candidate times out waiting for a quorum.
 func (b *backoff) gaveUp() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -86,7 +83,7 @@ func (b *backoff) gaveUp() {
 		}
 		voters++
 		switch h := b.last[v.ID]; {
-		case time.Since(h.at) > 2*b.by()*b.usual: // the longest that raft waits
+		case time.Since(h.at) > 2*b.by()*b.usual: // raft's longest wait
 		case h.late:
 			late++
 		default:
@@ -98,7 +95,7 @@ func (b *backoff) gaveUp() {
 	}
 }
 
-// slowLocked is called when others were taken for gone, and are only slow.
+// slowLocked is called when a timeout was caused by slow peers.
 func (b *backoff) slowLocked() {
 	if now := time.Now(); b.by() == 1 && now.Sub(b.once) > backoffAgain*b.usual {
 		b.once = now
@@ -126,18 +123,17 @@ func (b *backoff) setLocked(factor int64) {
 	b.waitLocked(time.Duration(factor) * b.usual)
 }
 
-// silence is how long a leader may say nothing before a follower looks for another one. Heartbeats come
-// ten times as often.
+// silence returns how long a follower tolerates a silent leader. It spans at least ten heartbeats.
 func (b *backoff) silence() time.Duration { return b.by() * b.usual * 3 / 2 }
 
 func (b *backoff) waitLocked(d time.Duration) {
 	c := b.raft.ReloadableConfig()
 	c.HeartbeatTimeout, c.ElectionTimeout = d, d
-	_ = b.raft.ReloadConfig(c) // it refuses only what is shorter than the usual
+	_ = b.raft.ReloadConfig(c) // fails only for timeouts below the base
 }
 
-// lookForLeader ends raft's wait for a sign of the leader: it looks again when its timeout becomes
-// shorter, and stands for election if there was none for so long.
+// lookForLeader makes raft check its last leader contact immediately, and campaign if that is too
+// old. raft rechecks whenever its timeout shrinks.
 func (b *backoff) lookForLeader() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -147,7 +143,7 @@ func (b *backoff) lookForLeader() {
 	}
 }
 
-// beats are the heartbeats that are not answered yet, of a leader that waits longer than usual.
+// beats tracks a leader's in-flight heartbeats during backoff.
 type beats struct {
 	mu sync.Mutex // guards of
 	of map[raft.ServerID]*beat
@@ -160,10 +156,9 @@ type beat struct {
 	err    error
 }
 
-// beat is a heartbeat of a leader that waits longer than usual. raft's leader gives up when it hears nothing of the others for the
-// usual time, which it cannot be told to change. So it is told of an answer as long as there was one
-// within the longer time, and the heartbeat stays on its way. Whoever votes for another leader says so
-// by its term, in every answer.
+// beat sends a heartbeat during backoff. raft's leader lease cannot be reconfigured, so it reports
+// success while the peer has responded within the scaled lease, leaving the real heartbeat in
+// flight. A peer that voted for another leader reveals that by the term of any response.
 func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) error {
 	t.beats.mu.Lock()
 	b := t.beats.of[id]
@@ -199,7 +194,8 @@ func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *
 			}
 			return b.err
 		case <-time.After(t.backoff.usual / 4):
-			if silent, _ := t.contacts.look(id, time.Now()); silent < t.backoff.by()*t.backoff.usual*10/13 { // as the usual one in raftConfig
+			// same ratio as leaseOf
+			if silent, _ := t.contacts.look(id, time.Now()); silent < t.backoff.by()*t.backoff.usual*10/13 {
 				*a = raft.AppendEntriesResponse{Term: q.Term, Success: true}
 				return nil
 			}

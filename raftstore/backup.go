@@ -20,21 +20,21 @@ import (
 // one is not a backup.
 type BackupInfo struct {
 	Format    int           `json:"format"`
-	ID        string        `json:"id"` // of this backup
+	ID        string        `json:"id"`
 	ClusterID string        `json:"cluster_id"`
-	NodeID    string        `json:"node_id"` // who made it
+	NodeID    string        `json:"node_id"` // the source node
 	UnixMilli int64         `json:"unix_milli"`
 	Groups    []BackupGroup `json:"groups"`
 }
 
-// BackupGroup is one group's part: a snapshot, whole and verified when it was copied.
+// BackupGroup describes a group's snapshot in a backup, verified as it was copied.
 type BackupGroup struct {
 	ID      uint32 `json:"id"`
 	Name    string `json:"name"`
 	File    string `json:"file"`
 	Index   uint64 `json:"index"`
 	Term    uint64 `json:"term"`
-	Stamp   int64  `json:"stamp"` // replicated time that the group stands at, unix ms
+	Stamp   int64  `json:"stamp"` // replicated time, Unix ms
 	Version uint32 `json:"version"`
 	Bytes   int64  `json:"bytes"`
 }
@@ -51,12 +51,11 @@ type backupFile struct {
 	Sum    uint32          `json:"crc32c"`
 }
 
-// Backup writes the state of every open group into dir on dst, which must not exist
-// or be empty, while the groups go on. It makes a new snapshot of each group, so that
-// everything acknowledged before the call is in it and no log has to be copied.
-// Every group stands at its own moment. A caller that needs one moment for all stops
-// proposing until taken is called: then every snapshot is made and only copying is
-// left. taken may be nil.
+// Backup writes a new snapshot of every open group to dir on dst, which must be absent or empty.
+// Groups keep running, and the backup includes everything acknowledged before the call.
+//
+// Each group is captured at a different moment. For a consistent cut, stop proposing until taken is
+// called, which happens after all snapshots are taken and before they are copied. taken may be nil.
 func (h *Host) Backup(ctx context.Context, dst vfs.FS, dir string, taken func()) (BackupInfo, error) {
 	info := BackupInfo{
 		Format: backupFormat, ID: "b-" + randomHex(), ClusterID: h.identity.ClusterID, NodeID: h.identity.NodeID,
@@ -81,8 +80,8 @@ func (h *Host) Backup(ctx context.Context, dst vfs.FS, dir string, taken func())
 	return info, nil
 }
 
-// backupGroups opens a fresh snapshot of every group, then copies them. An open snapshot
-// stays readable, whatever newer ones take its place meanwhile.
+// backupGroups opens a new snapshot of every group, then copies them. An open snapshot stays
+// readable even if superseded.
 func (h *Host) backupGroups(ctx context.Context, info *BackupInfo, dst vfs.FS, dir string, taken func()) (err error) {
 	type source struct {
 		m  *member
@@ -129,8 +128,7 @@ func backupGroup(m *member, src io.Reader, dst vfs.FS, dir string) (BackupGroup,
 	}, nil
 }
 
-// copySnapshot copies a snapshot and verifies it on the way. The file is durable on return, but
-// for its name.
+// copySnapshot copies and verifies a snapshot. It syncs the file but not its directory.
 func copySnapshot(src io.Reader, dst vfs.FS, path string) (h snapshotHeader, n int64, err error) {
 	h, body, err := openSnapshot(src)
 	if err != nil {
@@ -140,7 +138,6 @@ func copySnapshot(src io.Reader, dst vfs.FS, path string) (h snapshotHeader, n i
 	return h, n, err
 }
 
-// writeSnapshot writes a snapshot from its header and its data.
 func writeSnapshot(dst vfs.FS, path string, h *snapshotHeader, body io.WriterTo) (n int64, err error) {
 	f, err := dst.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
@@ -164,7 +161,7 @@ func writeSnapshot(dst vfs.FS, path string, h *snapshotHeader, body io.WriterTo)
 	return st.Size(), nil
 }
 
-// ReadBackup reads a backup's manifest and verifies every file of it.
+// ReadBackup reads a backup's manifest and verifies all its files.
 func ReadBackup(fs vfs.FS, dir string) (BackupInfo, error) {
 	var info BackupInfo
 	raw, err := durable.ReadFileStart(fs, fs.PathJoin(dir, backupManifest), backupManifestSize)
@@ -216,7 +213,7 @@ func makeEmptyDir(fs vfs.FS, dir string) error {
 	return durable.MakeDir(fs, dir)
 }
 
-// VerifySnapshot reads a snapshot to its end and says what it is. It holds a block of it at a time.
+// VerifySnapshot verifies and describes a snapshot, buffering one block at a time.
 func VerifySnapshot(r io.Reader) (BackupGroup, error) {
 	h, err := verifySnapshot(r)
 	return BackupGroup{ID: h.Group, Index: h.Index, Term: h.Term, Stamp: h.Stamp, Version: h.Version}, err

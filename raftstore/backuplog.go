@@ -9,19 +9,18 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// A backup that goes on takes a snapshot of each group now and then, and the log behind it all
-// the time. Nothing has to wait for it: entries are read that were applied already.
+// Continuous backup takes periodic snapshots and tails each group's log. It reads only applied
+// entries, so it never blocks writes.
 
-// LogEntry is an entry of a group's log that was committed.
+// LogEntry is a committed log entry.
 type LogEntry struct {
 	Index, Term uint64
-	// Data is empty for what is raft's own, such as a change of members. It has its place
-	// in the log and says nothing to a Machine.
+	// Data is empty for raft-internal entries, such as membership changes.
 	Data []byte
 }
 
-// ReadLog hands out the entries of a group behind the one at after, up to upTo, in order. upTo
-// has to be applied here. The entries are the caller's. ErrLogGap: some are no longer in the log.
+// ReadLog visits a group's entries in (after, upTo] in order. upTo must be applied locally. The
+// caller owns the entries. It returns ErrLogGap if any have been truncated.
 func (h *Host) ReadLog(group uint32, after, upTo uint64, visit func(*LogEntry) error) error {
 	m, err := h.opened(group)
 	if err != nil {
@@ -47,8 +46,8 @@ func (h *Host) ReadLog(group uint32, after, upTo uint64, visit func(*LogEntry) e
 	return nil
 }
 
-// TermAt returns the term of an entry of a group's log, and 0 if it is not known here: neither the
-// log has it, nor does a snapshot end with it.
+// TermAt returns the term of an entry, or 0 if it is neither in the log nor the last entry of a
+// snapshot.
 func (h *Host) TermAt(group uint32, index uint64) (uint64, error) {
 	m, err := h.opened(group)
 	if err != nil {
@@ -66,8 +65,7 @@ func (h *Host) TermAt(group uint32, index uint64) (uint64, error) {
 	return l.Term, nil
 }
 
-// OpenedSnapshot is a snapshot that stays readable until it is closed, whatever newer ones take
-// its place meanwhile.
+// OpenedSnapshot is a snapshot that stays readable until closed, even if superseded.
 type OpenedSnapshot struct {
 	BackupGroup
 	header snapshotHeader
@@ -75,8 +73,8 @@ type OpenedSnapshot struct {
 	file   io.Closer
 }
 
-// OpenSnapshot makes a snapshot of a group, which goes on, and opens it. It holds everything that was
-// applied before the call.
+// OpenSnapshot takes and opens a snapshot of a running group. It includes everything applied before
+// the call.
 func (h *Host) OpenSnapshot(ctx context.Context, group uint32) (*OpenedSnapshot, error) {
 	m, err := h.opened(group)
 	if err != nil {
@@ -95,7 +93,7 @@ func (h *Host) OpenSnapshot(ctx context.Context, group uint32) (*OpenedSnapshot,
 	}}, nil
 }
 
-// WriteTo copies the snapshot, and verifies it on the way. It can be done once.
+// WriteTo copies and verifies the snapshot. It may be called only once.
 func (s *OpenedSnapshot) WriteTo(w io.Writer) (int64, error) {
 	counted := &countingWriter{w: w}
 	out, err := newSnapshotWriter(counted, &s.header)
@@ -108,7 +106,7 @@ func (s *OpenedSnapshot) WriteTo(w io.Writer) (int64, error) {
 	return counted.n, err
 }
 
-// Close lets the snapshot go.
+// Close releases the snapshot.
 func (s *OpenedSnapshot) Close() error { return s.file.Close() }
 
 type countingWriter struct {
@@ -122,7 +120,6 @@ func (c *countingWriter) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// opened returns a group that is open.
 func (h *Host) opened(group uint32) (*member, error) {
 	if err := h.failStop.err(); err != nil {
 		return nil, err

@@ -7,55 +7,54 @@ import (
 	"github.com/scrip-engine/scrip/internal/tracing"
 )
 
-// Commit says where in the group's log an answered command stands.
+// Commit is the log position of an applied command.
 type Commit struct {
 	Index uint64
 	Term  uint64
 	Stamp int64 // the leader's stamp, unix ms
 }
 
-// batch gathers the commands of one entry and carries their answers back. All who
-// wait for it share one channel: one wake-up an entry, no timer and no channel a
-// command.
+// batch collects the commands of one entry and their replies. Waiters share one channel, avoiding a
+// timer and a channel per command.
 type batch[R any] struct {
 	kind     entryKind
-	version  uint32 // of TermStart and RaiseVersion
-	term     uint64 // of TermStart: the term it starts
+	version  uint32 // for TermStart and RaiseVersion
+	term     uint64 // for TermStart
 	queuedAt time.Time
 
 	// Guarded by the proposer's lock until closed, then fixed.
-	commands [][]byte // nil where one was withdrawn
-	bytes    int      // of the commands and their overhead
+	commands [][]byte // nil if withdrawn
+	bytes    int      // including overhead
 	live     int
 	closed   bool
 	position []int32 // slot → position in the entry; nil when none was withdrawn
 
-	// entry is what raft was given. The machine's answers go to replies[position];
-	// both are written before the entry is proposed or by the FSM goroutine alone.
+	// entry is the encoded proposal, and replies is indexed by position. Both are written either
+	// before proposing or by the FSM goroutine.
 	entry   []byte
 	replies []R
 
-	// commit and err are written by who wins finished, before done is closed.
+	// The goroutine that sets finished writes commit and err, then closes done.
 	finished atomic.Bool
 	commit   Commit
 	err      error
 	done     chan struct{}
 
-	waiters waiters[R] // of those who do not wait, see submit.go
+	waiters waiters[R] // Submit callbacks
 
-	// Of a cluster, see forward.go. Guarded by the proposer's lock but for tell.
+	// Cluster only; see forward.go. Guarded by the proposer's lock, except for batch.tell.
 	trip    *trip
-	with    []*batch[R] // that the same entry carries
-	claimed bool        // its entry was committed, and is being applied
-	skipped bool        // a snapshot may have its entry
-	left    []int       // slots whose callers were told that the outcome is unknown
+	with    []*batch[R] // other batches in the same entry
+	claimed bool        // committed and being applied
+	skipped bool        // possibly covered by an installed snapshot
+	left    []int       // slots whose callers received ErrUnknown
 	waits   waits
 	traces  []tracing.Parent // spans of traced callers; append only
-	// tell answers the node whose batch it is; nil for this node's own.
+	// tell responds to the forwarding node. It is nil for local batches.
 	tell func(c Commit, err error)
 }
 
-// together are the batches of the entry that b is the first of.
+// together returns b and the batches merged into its entry.
 func (b *batch[R]) together() []*batch[R] {
 	return append([]*batch[R]{b}, b.with...)
 }
@@ -72,7 +71,7 @@ func (b *batch[R]) addLocked(cmd []byte) int {
 	return len(b.commands) - 1
 }
 
-// count is the number of commands in the entry that b is the first of.
+// count returns the number of commands in b's entry, including merged batches.
 func (b *batch[R]) count() int {
 	n := b.live
 	for _, w := range b.with {
@@ -81,7 +80,7 @@ func (b *batch[R]) count() int {
 	return n
 }
 
-// withdrawLocked takes a command back before the batch is closed.
+// withdrawLocked removes a command from an open batch.
 func (b *batch[R]) withdrawLocked(slot int) (size int) {
 	size = commandOverhead + len(b.commands[slot])
 	b.commands[slot] = nil
@@ -90,7 +89,7 @@ func (b *batch[R]) withdrawLocked(slot int) (size int) {
 	return size
 }
 
-// closeLocked fixes the commands.
+// closeLocked freezes the commands and assigns their positions.
 func (b *batch[R]) closeLocked() {
 	b.closed = true
 	if b.live == len(b.commands) {
@@ -114,20 +113,19 @@ func (b *batch[R]) encode(stamp int64) {
 	}
 	if b.trip != nil {
 		b.entry = appendBatches(stamp, b.trip.term, b.together())
-		return // who applies it makes room for the answers
+		return // replies are allocated on apply
 	}
 	b.entry = appendCommands(make([]byte, 0, entryHeaderSize+b.bytes), stamp, b.live, b.commands)
 	b.replies = make([]R, b.live)
 }
 
-// carries reports whether the log entry's data is this batch's entry: the same
-// bytes in memory, not equal ones. raft hands the leader's FSM the very slice that
-// was proposed (raft_test.go fails when it stops to do so).
+// carries reports whether data is this batch's entry, by pointer identity. raft passes the leader's
+// FSM the slice that was proposed; raft_test.go checks this.
 func (b *batch[R]) carries(data []byte) bool {
 	return len(data) > 0 && &data[0] == &b.entry[0]
 }
 
-// finish publishes the outcome; the first one counts.
+// finish publishes the outcome. Only the first call has an effect.
 func (b *batch[R]) finish(c Commit, err error) bool {
 	if !b.finished.CompareAndSwap(false, true) {
 		return false
@@ -135,13 +133,13 @@ func (b *batch[R]) finish(c Commit, err error) bool {
 	b.commit, b.err = c, err
 	close(b.done)
 	b.notify()
-	if b.tell != nil && err != nil { // of a success the other node was told when it was durable
+	if b.tell != nil && err != nil { // success was already reported at commit
 		b.tell(c, err)
 	}
 	return true
 }
 
-// reply returns the answer of a slot. Valid after done without err.
+// reply returns a slot's reply. It is valid once the batch has succeeded.
 func (b *batch[R]) reply(slot int) R {
 	if b.position != nil {
 		slot = int(b.position[slot])

@@ -13,73 +13,69 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// Config of a Host. FS and Dir are required, the zero value of everything else
-// means the default.
+// Config configures a Host. FS and Dir are required; other zero values select defaults.
 type Config struct {
-	// FS carries every durable byte: logs, votes, synced marks, snapshots.
+	// FS stores all durable state: logs, votes, synced marks and snapshots.
 	FS  vfs.FS
 	Dir string
-	// NodeID and ClusterID must match the directory's, where it has them and they
-	// are given. A new directory draws what is empty. A node id that was given once must
-	// not be given to another directory: it has forgotten how the first one voted.
+	// NodeID and ClusterID, if set, must match an existing directory. A new directory generates
+	// those that are empty. Never reuse a node ID for another directory, which would lack the
+	// node's votes.
 	NodeID    string
 	ClusterID string
-	// NodeName begins the id that a new directory draws, so that people can read it.
+	// NodeName is a readable prefix for a generated node ID.
 	NodeName string
-	// Enter says which cluster a new directory belongs to, once that is this process's alone;
-	// an empty id is drawn. joins: the cluster exists, and its nodes add this one. Default:
-	// ClusterID, which it begins.
+	// Enter chooses the cluster of a new directory once it is locked. An empty ID is generated.
+	// joins means that the cluster exists and will add this node. By default the node bootstraps
+	// ClusterID.
 	Enter func() (clusterID string, joins bool, err error)
 
-	// Clock reads unix milliseconds. Default: the system's.
+	// Clock returns Unix milliseconds. It defaults to the system clock.
 	Clock func() int64
-	// Stamp gives the leader's stamp for a new entry of the named group; last is
-	// the greatest stamp so far. A result below last is raised to last. An error
-	// (ErrClockJump) refuses the commands as not proposed. Called with one entry
-	// at a time a group. Default: Clock.
+	// Stamp returns the timestamp for a group's next entry. Results below last, the highest so far,
+	// are raised to it. An error (ErrClockJump) rejects the commands as not proposed. Calls are
+	// serialized per group. It defaults to Clock.
 	Stamp func(group string, last int64) (int64, error)
 
 	Logger     *slog.Logger
 	Registerer prometheus.Registerer
 
-	// Exit ends the process when storage or state cannot be trusted. Default:
-	// os.Exit. Where it returns the host is dead: nothing is acknowledged any more.
+	// Exit terminates the process when storage or state cannot be trusted. It defaults to os.Exit.
+	// If it returns, the host acknowledges nothing further.
 	Exit func(code int, reason string)
 
-	// HeartbeatTimeout is also the election timeout: without a Network, a lone voter leads
-	// one to two of them after its start. With one it is about two thirds of the time until
-	// another node leads where the machine of the leader is cut off.
+	// HeartbeatTimeout is also the election timeout. Without a Network, the node becomes leader one
+	// to two timeouts after startup. With one, replacing an unreachable leader takes about 1.5
+	// timeouts.
 	HeartbeatTimeout time.Duration
-	// StallLimit is how long one write of a log or vote, or one operation on a file
-	// of Host.FS or Host.PebbleFS, may take before the process ends. Half of it is
-	// logged and counted.
+	// StallLimit is how long a log or vote write, or an operation on Host.FS or Host.PebbleFS, may
+	// take before the process exits. Operations exceeding half of it are logged and counted.
 	StallLimit time.Duration
-	// MarkInterval is how often the synced marks follow the log.
+	// MarkInterval is how often synced marks are written.
 	MarkInterval time.Duration
 
-	// SnapshotLogBytes is how much log may gather before a snapshot is made. Large
-	// snapshots are made less often: see snapshotThreshold.
+	// SnapshotLogBytes is the log growth that triggers a snapshot. The threshold is higher for
+	// large snapshots.
 	SnapshotLogBytes int64
-	// Disk is asked before a snapshot is written, and gives the log what it needs on a
-	// full disk. Default: there is always room.
+	// Disk admits snapshot writes and frees reserved space for the log on a full disk. Nil means
+	// unlimited space.
 	Disk *diskspace.Disk
-	// Locked is called as soon as the directory is this process's alone, before
-	// anything of it is opened: what a crash left unfinished may be in the way.
+	// Locked is called after the directory is locked and before it is opened, to clean up after a
+	// crash.
 	Locked func() error
-	// AcceptLoss is asked where the disk has lost what was acknowledged, before that is
-	// given up: everything until then, unix ms, is whole; 0 where that is not known.
-	// Nil refuses to open. It is not asked where there is a Network: a voter that has
-	// forgotten what it acknowledged could elect a leader that never had it. Such a node is
-	// removed, and joins again with an empty directory.
+	// AcceptLoss is called before opening a disk that has lost acknowledged writes. Data is intact
+	// up to until (Unix ms; 0 if unknown). If it is nil, opening fails.
+	//
+	// It is ignored with a Network, because a voter that lost entries could elect a leader that
+	// lacks them. Remove such a node and rejoin it with an empty directory.
 	AcceptLoss func(until int64) error
-	// SnapshotsKept is at least 2: the log is truncated to the oldest that is kept.
+	// SnapshotsKept must be at least 2. The log is truncated up to the oldest retained snapshot.
 	SnapshotsKept int
 
-	// Network connects this node to the others of its cluster, and is closed with the host.
-	// Default: there are no others.
+	// Network connects the node to its peers and is closed with the host. Nil means standalone.
 	Network network.Network
 
-	// SupportedVersion is the newest active version this binary can follow.
+	// SupportedVersion is the highest active version this binary supports.
 	SupportedVersion uint32
 
 	// Deprecated: Use MarkInterval, which takes precedence.
@@ -89,27 +85,25 @@ type Config struct {
 	// Deprecated: Use SnapshotsKept, which takes precedence.
 	ImagesKept int
 
-	// now reads the watchdog's time: a test's, or time.Now.
+	// now is the watchdog's clock, which tests override.
 	now func() time.Time
-	// patience is how long the answer of another node is waited for: a test's, or two
-	// heartbeat timeouts.
+	// patience defaults to two heartbeat timeouts. Tests override it.
 	patience time.Duration
 }
 
-// Defaults and bounds.
+// Defaults and limits.
 const (
-	// One voter has nobody to wait for; this is its restart-to-serve time.
+	// For a single voter this only delays startup.
 	defaultHeartbeatTimeout = 150 * time.Millisecond
-	// Followers miss a leader after one and a half of these at most: see missLeader. docs/concepts/benchmarks.md says how long
-	// clients wait.
+	// Followers detect a lost leader after 1.5 timeouts; see missLeader.
+	// docs/concepts/benchmarks.md has failover times.
 	clusterHeartbeatTimeout = 650 * time.Millisecond
-	// Above any healthy fsync by two orders, below what a client waits for.
+	// About 100 times a healthy fsync, and below client timeouts.
 	defaultStallLimit   = 10 * time.Second
 	defaultMarkInterval = time.Second
-	// 64 MiB of log are about a second of replay.
+	// 64 MiB of log replays in about a second.
 	defaultSnapshotLogBytes = 64 << 20
-	// 4 × 64 MiB = 256 MiB of log replay in 3 to 5 s, half of what a restart with ten
-	// million codes may take in all.
+	// 4 × 64 MiB replays in 3 to 5 s, half the restart budget for ten million codes.
 	snapshotLogFactorMax = 4
 	snapshotsKeptMin     = 2
 	firstVersion         = 1
@@ -171,43 +165,42 @@ func setDefault[T comparable](v *T, def T) {
 	}
 }
 
-// GroupConfig of one group. ID and Name are required and never change.
+// GroupConfig configures a Group. ID and Name are required and must never change.
 type GroupConfig struct {
 	ID   uint32
 	Name string
 
-	// Voters are the node ids that a new group begins with: the same on each of them, and
-	// every one opens it. Default: this node.
+	// Voters lists a new group's initial node IDs. Each of them must open the group with the same
+	// list. It defaults to this node.
 	Voters []string
-	// Join opens a new group empty: it gets everything from the leader, once that was told
-	// to add this node (AddLearner). A group that has begun ignores Voters and Join.
+	// Join opens a new group empty, to be filled by the leader after AddLearner. An existing group
+	// ignores Voters and Join.
 	Join bool
 
 	// MaxBatchCommands and MaxBatchBytes bound one log entry.
 	MaxBatchCommands int
 	MaxBatchBytes    int
-	// MaxCommandBytes bounds one command. One above MaxBatchBytes has an entry of its own.
-	// Default: 128 KiB, or what MaxBatchBytes holds if that is less.
+	// MaxCommandBytes limits one command. A command above MaxBatchBytes gets its own entry. The
+	// default is the smaller of 128 KiB and MaxBatchBytes, less overhead.
 	MaxCommandBytes int
-	// MaxQueueCommands, MaxQueueBytes and MaxQueueAge bound what waits for the
-	// entry in flight (P10). Past one of them a proposal is refused.
+	// MaxQueueCommands, MaxQueueBytes and MaxQueueAge limit the proposal queue (P10). Proposals
+	// beyond any of them are rejected.
 	MaxQueueCommands int
 	MaxQueueBytes    int
 	MaxQueueAge      time.Duration
 }
 
-// Defaults and bounds of a group.
+// Group defaults and limits.
 const (
-	// An entry takes several hand-overs and a sync of the disk, however long it is. So who waits in
-	// a long queue waits less if the entries are long. 2048 commands are applied in some 2 ms.
+	// Each entry costs a sync and several goroutine handoffs, so large entries drain a queue
+	// faster. 2048 commands apply in about 2 ms.
 	defaultBatchCommands = 2048
 	defaultBatchBytes    = batchBytesMax
-	// raft sends up to 64 entries at once; 64 × 256 KiB is what a follower can be
-	// asked to hold of usual commands.
+	// raft sends up to 64 entries at once, so a follower may buffer 64 × 256 KiB.
 	batchBytesMax = 256 << 10
-	// defaultCommandBytes is with its overhead.
+	// defaultCommandBytes includes overhead.
 	defaultCommandBytes = 128 << 10
-	// commandBytesMax is for the rare command that is larger than that.
+	// commandBytesMax caps GroupConfig.MaxCommandBytes.
 	commandBytesMax = 1 << 20
 	// About 50 ms of work at the highest rate.
 	defaultQueueCommands = 4 * defaultBatchCommands

@@ -8,8 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// contacts are what a leader knows of the other members, from their answers to its entries and
-// heartbeats: when each last answered, and what its log has.
+// contacts is the leader's record of each member's last response time and match index.
 type contacts struct {
 	opened time.Time
 
@@ -24,13 +23,13 @@ type contact struct {
 
 func newContacts() *contacts { return &contacts{opened: time.Now(), of: map[raft.ServerID]contact{}} }
 
-// answered notes an answer. A member that refuses entries answers too.
+// answered records an append response. A rejection also counts as contact.
 func (c *contacts) answered(node raft.ServerID, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := contact{time.Now(), c.of[node].holds}
 	switch {
-	case q.PrevLogEntry == 0 && len(q.Entries) == 0: // a heartbeat says nothing of entries
+	case q.PrevLogEntry == 0 && len(q.Entries) == 0: // heartbeat: no log information
 	case a.Success:
 		now.holds = q.PrevLogEntry + uint64(len(q.Entries))
 	default:
@@ -39,14 +38,14 @@ func (c *contacts) answered(node raft.ServerID, q *raft.AppendEntriesRequest, a 
 	c.of[node] = now
 }
 
-// voted notes the answer of a voter to who stands for election.
+// voted records a vote response.
 func (c *contacts) voted(node raft.ServerID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.of[node] = contact{time.Now(), c.of[node].holds}
 }
 
-// look is how long a member has been silent, and what its log has as far as is known.
+// look returns the time since a member's last response, and its match index.
 func (c *contacts) look(node raft.ServerID, now time.Time) (silent time.Duration, holds uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -57,7 +56,7 @@ func (c *contacts) look(node raft.ServerID, now time.Time) (silent time.Duration
 	return max(0, now.Sub(last.at)), last.holds
 }
 
-// majorityAt is when a majority of the voters last answered, self included; the zero time if none ever did.
+// majorityAt returns when a majority of voters, including self, last responded, or zero if never.
 func (c *contacts) majorityAt(self string, members []Member) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -78,21 +77,21 @@ func (c *contacts) majorityAt(self string, members []Member) time.Time {
 	return at[(len(at)-1)/2]
 }
 
-// silentMax is how long a member may not answer before it counts as gone: several heartbeats,
-// and longer than a disk that has a bad moment.
+// silentMax is the silence after which a member counts as unavailable. It outlasts several
+// heartbeats and a brief disk stall.
 const silentMax = 3 * time.Second
 
-// MemberStatus is a member as an operator sees it.
+// MemberStatus reports a member's replication health.
 type MemberStatus struct {
 	Member
-	// Silent is how long it has not answered, and Behind how many entries of the log it has not
-	// confirmed. Only the leader knows; elsewhere both are 0.
+	// Silent is the time since the last response, and Behind the number of unconfirmed entries.
+	// Both are 0 except on the leader.
 	Silent time.Duration
 	Behind uint64
 }
 
-// SpareVoters is how many voters may fail before changes stop, as the leader sees it: 0 with one
-// voter or two, and below 0 once too few answer.
+// SpareVoters returns how many more voters can fail without losing quorum, as seen by the leader.
+// It is negative once quorum is lost.
 func (s *GroupStatus) SpareVoters() int {
 	voters, answer := 0, 0
 	for _, m := range s.Members {
@@ -106,7 +105,7 @@ func (s *GroupStatus) SpareVoters() int {
 	return answer - (voters/2 + 1)
 }
 
-// memberStatus lists the members. last is the newest entry of this node's log.
+// memberStatus describes the members relative to last, the local log's last index.
 func (g *Group[R]) memberStatus(leads bool, last uint64) (all []MemberStatus) {
 	now := time.Now()
 	for _, m := range g.Members().All {

@@ -9,31 +9,30 @@ import (
 	"time"
 )
 
-// A node that is new or was away for long gets much at once: a snapshot of each group, and the
-// history. What is sent of that goes at a bounded rate, all transfers of this node together, so that
-// it takes neither the disk nor the network from those who redeem.
+// A new or lagging node needs snapshots and history. All outbound transfers share one rate limit,
+// to leave disk and network capacity for redemptions.
 
-// CopyRate is that bound as long as nobody has set another one, in bytes a second: half of what a
-// network of 1 Gbit/s carries. CopyRateMin keeps a transfer from looking like one that hangs.
+// CopyRate is the default transfer rate limit in bytes per second, half of 1 Gbit/s. CopyRateMin
+// keeps a throttled transfer from appearing hung.
 const (
 	CopyRate    = 64 << 20
 	CopyRateMin = 1 << 20
 )
 
-// Copying is one transfer of this node.
+// Copying describes an outbound transfer.
 type Copying struct {
-	Node  string `json:"node"` // that gets it
+	Node  string `json:"node"` // the recipient
 	What  string `json:"what"`
 	Sent  int64  `json:"sent"`
-	Bytes int64  `json:"bytes,omitempty"` // in all; 0 where that is not known
+	Bytes int64  `json:"bytes,omitempty"` // total; 0 if unknown
 }
 
-// copies are the transfers of a host.
+// copies tracks and throttles a host's outbound transfers.
 type copies struct {
 	rate atomic.Int64
 
 	mu   sync.Mutex // guards the fields below
-	free time.Time  // when the next byte may go
+	free time.Time  // when the next byte may be sent
 	open []*copyOf
 }
 
@@ -42,12 +41,12 @@ type copyOf struct {
 	sent    atomic.Int64
 }
 
-// SetCopyRate changes the rate at once, also of transfers that are under way.
+// SetCopyRate sets the transfer rate limit, including for active transfers.
 func (h *Host) SetCopyRate(bytesPerSecond int64) {
 	h.copies.rate.Store(max(bytesPerSecond, CopyRateMin))
 }
 
-// Copies are the transfers that are under way.
+// Copies returns the active outbound transfers.
 func (h *Host) Copies() (all []Copying) {
 	h.copies.mu.Lock()
 	defer h.copies.mu.Unlock()
@@ -59,7 +58,7 @@ func (h *Host) Copies() (all []Copying) {
 	return all
 }
 
-// Slowly returns w, written to at the rate of copies, and shown by Copies until done is called.
+// Slowly wraps w with the transfer rate limit. Copies lists the transfer until done is called.
 func (h *Host) Slowly(ctx context.Context, node, what string, w io.Writer) (slow io.Writer, done func()) {
 	o, done := h.copies.begin(Copying{Node: node, What: what})
 	return &slowWriter{ctx, &h.copies, o, w}, done
@@ -78,10 +77,10 @@ func (c *copies) begin(what Copying) (o *copyOf, done func()) {
 	}
 }
 
-// copyLead is how far transfers may be ahead of their rate: timers for less cost more than they give.
+// copyLead is how far transfers may run ahead of the rate. Shorter timers cost more than they gain.
 const copyLead = 5 * time.Millisecond
 
-// wait returns when n bytes more may go.
+// wait blocks until n more bytes may be sent.
 func (c *copies) wait(ctx context.Context, o *copyOf, n int) error {
 	now, rate := time.Now(), c.rate.Load()
 	if rate == 0 {
@@ -115,7 +114,7 @@ type slowWriter struct {
 	w   io.Writer
 }
 
-// Write gives way between parts: a large one at once would be a silence as long as it takes.
+// Write throttles per chunk, so a large write does not cause one long silence.
 func (s *slowWriter) Write(b []byte) (n int, err error) {
 	for part := range slices.Chunk(b, filePartBytes) {
 		if err := s.c.wait(s.ctx, s.o, len(part)); err != nil {

@@ -10,20 +10,20 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Digest sums up what a Machine held when it had applied the entry at Index. Two nodes of a
-// group whose sums for one entry differ hold different things.
+// Digest is a checksum of a Machine's state at Index. Different sums for one index mean that
+// replicas have diverged.
 type Digest struct {
 	Index uint64
 	Sum   uint64 // xxhash64 of what Snapshot.WriteTo writes
-	Bytes int64  // of that
+	Bytes int64  // bytes hashed
 }
 
-// ErrNoDigest means that this node has not summed up that entry, and never will: it was
-// starting, or busy with a snapshot. Another entry may do better.
+// ErrNoDigest means that this node skipped the digest because it was starting or busy with a
+// snapshot. Retry with a new MarkDigest.
 var ErrNoDigest = errors.New("this node did not sum up its state there")
 
-// MarkDigest puts an entry into the log at which every node sums up what it holds, beside
-// its other work. Only the leader can.
+// MarkDigest appends an entry at which every node hashes its state in the background. Only the
+// leader may call it.
 func (g *Group[R]) MarkDigest(ctx context.Context) (index uint64, err error) {
 	if err := g.host.failStop.err(); err != nil {
 		return 0, err
@@ -32,7 +32,7 @@ func (g *Group[R]) MarkDigest(ctx context.Context) (index uint64, err error) {
 	return c.Index, err
 }
 
-// DigestAt waits until this node has summed up the entry that MarkDigest returned.
+// DigestAt waits for this node's digest at an index returned by MarkDigest.
 func (g *Group[R]) DigestAt(ctx context.Context, index uint64) (Digest, error) {
 	if err := g.WaitApplied(ctx, index); err != nil {
 		return Digest{}, err
@@ -40,21 +40,21 @@ func (g *Group[R]) DigestAt(ctx context.Context, index uint64) (Digest, error) {
 	return g.digests.wait(ctx, index)
 }
 
-// digests are made one at a time, and never while the host writes or loads a snapshot: a
-// Machine has one Snapshot at most.
+// digests computes one digest at a time, and none while the host writes or loads a snapshot,
+// because a Machine allows only one live Snapshot.
 type digests struct {
-	slot     chan struct{}   // the host's, for snapshots
+	slot     chan struct{}   // the host's snapshot semaphore
 	stop     <-chan struct{} // closed when the group closes
-	replayed uint64          // what a start applies up to here is not summed up again
+	replayed uint64          // entries replayed at startup, up to this index, are skipped
 	running  sync.WaitGroup
 
 	mu      sync.Mutex    // guards the fields below
-	begun   uint64        // the newest entry to sum up
-	last    Digest        // the newest that is done
-	changed chan struct{} // closed when last or begun changes, and made anew
+	begun   uint64        // index of the latest digest started
+	last    Digest        // latest completed
+	changed chan struct{} // closed and replaced when a digest finishes
 }
 
-// begin is called by the FSM goroutine, which has just applied the entry.
+// begin is called by the FSM goroutine right after it applies the entry.
 func (d *digests) begin(index uint64, cut func() (Snapshot, error)) {
 	if index <= d.replayed {
 		return
@@ -114,7 +114,7 @@ func (d *digests) wait(ctx context.Context, index uint64) (Digest, error) {
 	}
 }
 
-// digestWriter lets others run after each write, as snapshotWriter does.
+// digestWriter yields after each block, like snapshotWriter.
 type digestWriter struct {
 	sum   *xxhash.Digest
 	bytes int64

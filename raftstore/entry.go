@@ -8,22 +8,20 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// What one log entry holds. Little endian; golden in entry_test.go, because the
-// log remembers for ever.
+// Log entry format, little endian. It is persistent, so entry_test.go has golden bytes.
 //
 //	format u8 | kind u8 | count u32 | stamp i64 ms | crc32c u32 | body
 //
-//	kind 1  commands      body: count × (length u32 | bytes)
-//	kind 2  TermStart     body: supported version u32      (count 0)
-//	kind 3  RaiseVersion  body: version u32                (count 0)
-//	                      0 raises nothing: there every node sums up its state (digest.go)
-//	kind 4  TurnBack      body: 0 u32                      (count 0)
-//	kind 5  batches       body: term u64 | batches u32 | batches × (number u64 | commands u32) |
-//	                      count × (length u32 | bytes)
-//	                      of a cluster, see forward.go; void in a log entry of another term
+//	kind 1 commands      body: count × (length u32 | bytes)
+//	kind 2 TermStart     body: supported version u32 (count 0)
+//	kind 3 RaiseVersion  body: version u32 (count 0); 0 requests a digest (digest.go)
+//	kind 4 TurnBack      body: 0 u32 (count 0)
+//	kind 5 batches       body: term u64 | batches u32 | batches × (number u64 | commands u32) |
+//	                     count × (length u32 | bytes)
+//	                     cluster only (forward.go); ignored if logged in another term
 //
-// The crc covers the first 14 bytes and the body. It is the proposer's own: the
-// log's value has another one, but this one also crosses the network and raft.
+// The CRC covers the first 14 bytes and the body. Unlike the log value's CRC, it also protects the
+// entry across raft and the network.
 const (
 	entryFormat     = 1
 	entryHeaderSize = 1 + 1 + 4 + 8 + 4
@@ -45,9 +43,9 @@ const (
 type entry struct {
 	kind     entryKind
 	stamp    int64
-	version  uint32 // of TermStart and RaiseVersion
+	version  uint32 // for TermStart and RaiseVersion
 	commands [][]byte
-	term     uint64 // of batches: the one in which they count; 0 for any
+	term     uint64 // term in which the batches are valid; 0 for any
 	batches  []entryBatch
 }
 
@@ -78,7 +76,7 @@ func appendParts(dst []byte, commands [][]byte) []byte {
 	return dst
 }
 
-// appendBatches encodes an entry of a cluster.
+// appendBatches encodes a cluster entry.
 func appendBatches[R any](stamp int64, term uint64, batches []*batch[R]) []byte {
 	count, size := 0, entryHeaderSize+8+4
 	for _, b := range batches {
@@ -111,13 +109,12 @@ func appendEntryHeader(dst []byte, kind entryKind, stamp int64, count int) []byt
 	dst = append(dst, entryFormat, byte(kind))
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(count))
 	dst = binary.LittleEndian.AppendUint64(dst, uint64(stamp))
-	return append(dst, 0, 0, 0, 0) // the sum
+	return append(dst, 0, 0, 0, 0) // checksum placeholder
 }
 
 func putEntrySum(b []byte) { crc32c.Put(b[entrySumAt:], b[:entrySumAt], b[entryHeaderSize:]) }
 
-// decode fills e from b and reuses e.commands. An error means that a committed
-// entry cannot be understood (R6).
+// decode fills e from b, reusing e.commands. An error is fatal for a committed entry (R6).
 func (e *entry) decode(b []byte) error {
 	e.commands, e.batches, e.term = e.commands[:0], e.batches[:0], 0
 	if len(b) < entryHeaderSize {

@@ -6,13 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/internal/crew"
 )
 
-// errands counts goroutines that somebody waits for. Unlike with a sync.WaitGroup, one may begin
-// while somebody waits for none: the FSM goroutine and a fail-stop tell callers whenever they do.
+// errands tracks goroutines. Unlike sync.WaitGroup, it allows a task to start concurrently with a
+// wait at zero, as the FSM goroutine and the fail-stop require.
 type errands struct {
 	crew    crew.Crew
 	mu      sync.Mutex
 	running int
-	none    chan struct{} // closed when running becomes 0; nil while nobody waits
+	none    chan struct{} // closed when running reaches 0; nil without waiters
 }
 
 func (e *errands) begin() {
@@ -39,7 +39,7 @@ func (e *errands) run(f func()) {
 	})
 }
 
-// wait returns at a moment when none is running.
+// wait blocks until no task is running.
 func (e *errands) wait() {
 	e.mu.Lock()
 	if e.running == 0 {

@@ -10,21 +10,19 @@ import (
 	"time"
 )
 
-// ExitFailStop is the exit code of a process that could not trust its storage
-// or its own state (R6, R14). Start it again: start-up is the one recovery path.
+// ExitFailStop is the exit code used when storage or state cannot be trusted (R6, R14). Restarting
+// is the only recovery path.
 const ExitFailStop = 70
 
-// StartAgain is a part of the reason where nothing is wrong with storage or state: what is on disk
-// is newer than what the process can take over.
+// StartAgain appears in the exit reason when the data is healthy but the process must restart to
+// load it.
 const StartAgain = "the process has to start again to go on from it"
 
-// failStop is the one way in which a host ends abnormally.
+// failStop is a host's only abnormal termination path.
 //
-// In production exit does not return. Where it does (a test, or a program that
-// embeds the engine and chose so), the host is dead all the same: no write is
-// acknowledged any more, everybody who waits is told "unknown", and nothing is
-// answered from memory. failed says so from before exit is called; dead wakes
-// everybody who waits when exit has returned.
+// If exit returns, as in tests and some embedders, the host still stops acknowledging writes and
+// serving reads, and waiters receive ErrUnknown. failed is set before exit is called, and dead is
+// closed after it returns.
 type failStop struct {
 	exit func(code int, reason string)
 	log  *slog.Logger
@@ -43,7 +41,7 @@ func newFailStop(log *slog.Logger, exit func(int, string)) *failStop {
 	return &failStop{exit: exit, log: log, dead: make(chan struct{}), release: make(map[uint32]func())}
 }
 
-// fail ends the process. Where exit returns, all that wait are released.
+// fail exits the process. If exit returns, it releases all waiters.
 func (l *failStop) fail(format string, args ...any) {
 	if !l.failed.CompareAndSwap(false, true) {
 		return
@@ -59,14 +57,13 @@ func (l *failStop) fail(format string, args ...any) {
 	}
 }
 
-// halt is fail for a goroutine of raft in the middle of a write: it must get
-// neither a success nor an error (R14), so it gets no answer at all.
+// halt is fail for a raft goroutine in mid-write. It never returns, because raft must see neither
+// success nor an error (R14).
 func (l *failStop) halt(format string, args ...any) {
 	l.fail(format, args...)
 	runtime.Goexit()
 }
 
-// err is ErrFailed from the moment of a failure on.
 func (l *failStop) err() error {
 	if l.failed.Load() {
 		return ErrFailed
@@ -74,7 +71,7 @@ func (l *failStop) err() error {
 	return nil
 }
 
-// onFail has f called when the host dies and exit returned. f must not block.
+// onFail registers f to run after exit returns. f must not block.
 func (l *failStop) onFail(group uint32, f func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -85,9 +82,8 @@ func (l *failStop) onFail(group uint32, f func()) {
 	l.release[group] = f
 }
 
-// stallWatch knows since when one writer has been inside a write. A disk that
-// hangs keeps leadership for ever while heartbeats go on (raft #503, #614), so
-// the host's watchdog ends the process instead.
+// stallWatch times one writer's current write for the watchdog. A leader with a hung disk would
+// otherwise keep heartbeating forever (raft #503, #614).
 type stallWatch struct {
 	now   func() time.Time
 	epoch time.Time
@@ -99,7 +95,7 @@ func newStallWatch(now func() time.Time) *stallWatch { return &stallWatch{now: n
 func (w *stallWatch) begin() { w.since.Store(max(1, int64(w.now().Sub(w.epoch)))) }
 func (w *stallWatch) end()   { w.since.Store(0) }
 
-// stalled is how long the current write has been going on.
+// stalled returns the age of the current write, or 0.
 func (w *stallWatch) stalled() time.Duration {
 	s := w.since.Load()
 	if s == 0 {

@@ -17,27 +17,23 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// A file goes from the node that has it to the one that asks:
+// File transfer protocol and limits:
 //
-//	asks     frame askFile: kind u8 | number u64 | question   ->
-//	has it                                  <-  stream sendFile with the number; its body are
-//	                                            parts: length u32 | bytes; the last has none
-//	has it                                  <-  answer: length u64 | crc32c u32 | all bytes, if
-//	                                            they are few; then there was no stream
-//
-// Bounds:
+//	client  frame askFile: kind u8 | number u64 | request
+//	server  stream sendFile with that number: (length u32 | bytes)..., ending with length 0
+//	server  response: length u64 | crc32c u32 | the bytes, if too few to need a stream
 const (
-	// filesMax is how many files a node sends at a time, and how many it gets. Snapshots need
-	// places for streams too (network: streamsMax).
+	// filesMax limits concurrent transfers in each direction, leaving network streams for
+	// snapshots.
 	filesMax = 2
-	// filePartBytes are sent at once. A file of one part is in the answer itself.
+	// filePartBytes is the chunk size. A single-chunk file is inlined in the response.
 	filePartBytes = 64 << 10
-	// fileWait is for who sets no deadline.
+	// fileWait applies when the context has no deadline.
 	fileWait = 10 * time.Minute
 )
 
-// HandleFetch is Handle for answers of any length, which f writes to w. Once it has written
-// 64 KiB it may pause for 10 s at most.
+// HandleFetch is like Handle, but f streams a response of any length to w. After the first 64 KiB,
+// f must not pause for more than 10 s.
 func (h *Host) HandleFetch(kind uint8, f func(ctx context.Context, from string, question []byte, w io.Writer) error) {
 	h.handlers.mu.Lock()
 	defer h.handlers.mu.Unlock()
@@ -45,8 +41,8 @@ func (h *Host) HandleFetch(kind uint8, f func(ctx context.Context, from string, 
 	h.handlers.write[kind] = f
 }
 
-// Fetch is Ask for answers of any length, which it writes to w. Without an error w has all of
-// it, verified; otherwise a part, or nothing. At most two run at a time: others wait.
+// Fetch is like Ask, but streams a response of any length to w and verifies it. On error, w may
+// hold partial data. At most two fetches run concurrently; others wait.
 func (h *Host) Fetch(ctx context.Context, node string, kind uint8, question []byte, w io.Writer) error {
 	if err := h.fetch(ctx, node, kind, question, w); err != nil {
 		return fmt.Errorf("fetch from node %s: %w", node, err)
@@ -77,7 +73,7 @@ func (h *Host) fetch(ctx context.Context, node string, kind uint8, question []by
 	return f.end(answer, noAnswer(ctx, err))
 }
 
-// expect notes who waits for a file, or that nobody does any more.
+// expect registers a pending download, or removes it if f is nil.
 func (p *peers) expect(number uint64, f *fetched) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -88,7 +84,6 @@ func (p *peers) expect(number uint64, f *fetched) {
 	p.files[number] = f
 }
 
-// fetched is a file that comes.
 type fetched struct {
 	node string
 
@@ -97,12 +92,11 @@ type fetched struct {
 	begun bool
 	bytes uint64
 	sum   uint32
-	err   error // of w
+	err   error
 }
 
 var errNobodyWaits = errors.New("no pending request for this file")
 
-// Write gives a part of the file to who waits for it.
 func (f *fetched) Write(b []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -120,14 +114,14 @@ func (f *fetched) writeLocked(b []byte) (int, error) {
 	return n, err
 }
 
-// end lets nothing be written any more, and compares what came with what was sent. err is
-// instead of an answer.
+// end blocks further writes and verifies the length and checksum in the response. err is the RPC's
+// error.
 func (f *fetched) end(answer []byte, err error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	defer func() { f.w = nil }()
 	if err != nil || f.err != nil {
-		return cmp.Or(f.err, err) // what w says is why the other node was not heard out
+		return cmp.Or(f.err, err) // a write error is the root cause
 	}
 	r := binread.New(answer)
 	length, sum := r.U64(), r.U32()
@@ -142,7 +136,6 @@ func (f *fetched) end(answer []byte, err error) error {
 	return nil
 }
 
-// getFile takes the stream of a file.
 func (p *peers) getFile(from string, q network.Frame, body io.Reader) network.Frame {
 	p.mu.Lock()
 	f := p.files[q.Call]
@@ -157,7 +150,6 @@ func (p *peers) getFile(from string, q network.Frame, body io.Reader) network.Fr
 	return network.Frame{State: network.Answer}
 }
 
-// take reads the parts.
 func (f *fetched) take(r io.Reader) error {
 	f.mu.Lock()
 	again := f.begun
@@ -181,7 +173,6 @@ func (f *fetched) take(r io.Reader) error {
 	}
 }
 
-// file runs a handler that writes.
 func (a *handlers) file(ctx context.Context, from string, kind uint8, question []byte, w io.Writer) error {
 	a.mu.RLock()
 	f := a.write[kind]
@@ -197,7 +188,6 @@ func (a *handlers) file(ctx context.Context, from string, kind uint8, question [
 	return f(ctx, from, question, w)
 }
 
-// sendFile answers an askFile.
 func (p *peers) sendFile(ctx context.Context, to string, kind uint8, body []byte) ([]byte, error) {
 	if len(body) < 8 {
 		return nil, errors.New("file request has no number")
@@ -206,15 +196,15 @@ func (p *peers) sendFile(ctx context.Context, to string, kind uint8, body []byte
 	return w.finish(p.handlers.file(ctx, to, kind, body[8:], w))
 }
 
-// sentFile sends what is written to it by a stream, which begins when there is more than the
-// answer can carry. A handler has one goroutine.
+// sentFile sends a handler's output, opening a stream once it is too large to inline. It is not
+// safe for concurrent use.
 type sentFile struct {
 	ctx    context.Context
 	peers  *peers
 	to     string
 	number uint64
 
-	part  []byte // not sent yet, behind the place for its length
+	part  []byte // length prefix and unsent bytes
 	bytes uint64
 	sum   uint32
 	pipe  *io.PipeWriter // nil before the stream
@@ -238,7 +228,6 @@ func (w *sentFile) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// flush sends the part.
 func (w *sentFile) flush() error {
 	if err := w.peers.failStop.err(); err != nil {
 		return err
@@ -260,21 +249,21 @@ func (w *sentFile) begin() {
 		if err == nil {
 			_, err = answered(f)
 		}
-		_ = r.CloseWithError(cmp.Or(err, errNobodyWaits)) // it returns no error
+		_ = r.CloseWithError(cmp.Or(err, errNobodyWaits)) // never fails
 		w.sent <- err
 	}()
 }
 
-// finish ends the stream and makes the answer. err is the handler's.
+// finish closes the stream and builds the response. err is the handler's error.
 func (w *sentFile) finish(err error) ([]byte, error) {
 	if w.pipe != nil {
 		if err == nil && len(w.part) > partHead {
 			err = w.flush()
 		}
 		if err == nil {
-			err = w.flush() // the last part has nothing
+			err = w.flush() // empty terminating chunk
 		}
-		_ = w.pipe.CloseWithError(err) // it returns no error
+		_ = w.pipe.CloseWithError(err) // never fails
 		err = cmp.Or(err, <-w.sent)
 	}
 	if err != nil {

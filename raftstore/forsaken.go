@@ -12,18 +12,19 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// forsakenFile has the new identity of a directory whose other nodes are lost for ever. While it
-// stands there, each group that is opened gets this node as its only voter.
+// forsakenFile holds the new identity written by Forsake. While it exists, each group opens with
+// this node as its only voter.
 const forsakenFile = "FORSAKEN"
 
-// Forsake makes the directory of one of several nodes that of a new cluster with this node alone. It
-// is called while nobody else uses the directory, which Config.Locked promises. What the others had
-// acknowledged and this disk does not have is lost; entries that were never committed may be now.
-// The cluster gets another id, so that a node that was not lost is refused.
+// Forsake forces a cluster member's directory to become a new single-node cluster. Call it with the
+// directory locked, as in Config.Locked.
+//
+// Acknowledged writes missing from this disk are lost, and uncommitted entries may become
+// committed. The cluster ID changes so that surviving peers are rejected.
 func Forsake(fs vfs.FS, dir string) error {
 	path := fs.PathJoin(dir, forsakenFile)
 	if _, err := fs.Stat(path); err == nil {
-		return nil // the start before this one did not come to its end
+		return nil // a previous startup was interrupted
 	}
 	id := identity{Format: 1}
 	id.draw("")
@@ -37,7 +38,7 @@ func Forsake(fs vfs.FS, dir string) error {
 	return nil
 }
 
-// takeForsaken gives the directory its new identity, if it has one.
+// takeForsaken installs the identity written by Forsake, if any.
 func takeForsaken(fs vfs.FS, dir string) (forsaken bool, err error) {
 	raw, err := durable.ReadFileStart(fs, fs.PathJoin(dir, forsakenFile), identityBytesMax)
 	if oserror.IsNotExist(err) {
@@ -52,7 +53,7 @@ func takeForsaken(fs vfs.FS, dir string) (forsaken bool, err error) {
 	return true, nil
 }
 
-// Settled is called when every group has been opened.
+// Settled completes a pending Forsake. Call it after opening every group.
 func (h *Host) Settled() error {
 	if !h.forsaken {
 		return nil
@@ -61,7 +62,7 @@ func (h *Host) Settled() error {
 	return durable.Remove(h.cfg.FS, h.cfg.Dir, forsakenFile)
 }
 
-// mayGoOnAlone refuses a node that had got nothing of the group yet: it would begin an empty one.
+// mayGoOnAlone rejects a node without data for the group, which would otherwise start it empty.
 func (g *Group[R]) mayGoOnAlone() error {
 	if _, has := g.snapshots.newest(); has || g.log.last > 0 {
 		return nil
@@ -69,8 +70,8 @@ func (g *Group[R]) mayGoOnAlone() error {
 	return fmt.Errorf("%w: this node has no data for group %s yet: use another node's directory or the newest backup", ErrLogGap, g.cfg.Name)
 }
 
-// goOnAlone makes this node the only voter by an entry at the end of the log: raft goes by the
-// newest configuration there, and then commits all that stands before it.
+// goOnAlone appends a configuration with this node as the only voter. raft uses the latest
+// configuration, and then commits all earlier entries.
 func (g *Group[R]) goOnAlone() error {
 	snapshot, _ := g.snapshots.newest()
 	last := max(g.log.last, snapshot.Index)

@@ -10,55 +10,52 @@ import (
 	"github.com/scrip-engine/scrip/internal/tracing"
 )
 
-// Commands of a cluster. Each node queues the commands of its own callers and hands them over
-// in batches, one at a time: the leader to raft, the others to the leader. What became of a
-// batch every node reads in its own log:
+// Command forwarding. Each node queues its callers' commands and submits one batch at a time: the
+// leader to raft, followers to the leader. Each learns the outcome from its own log:
 //
-//   - A batch has a number that no other one ever gets, and the term that it was handed over
-//     in. Its entry names both. An entry that lands in another term counts for nothing, on all
-//     nodes alike.
-//   - Who applies the entry has the answers, since machines are deterministic. So callers read
-//     what their command did.
-//   - Who applies an entry of a later term first knows that the batch is not in the log and
-//     never will be, and hands it over again.
+//   - An entry records each batch's unique number and the term of submission. All nodes ignore an
+//     entry logged in a different term.
+//   - Machines are deterministic, so applying the entry yields the replies locally, and callers
+//     read their own writes.
+//   - If an entry of a later term is applied first, the batch can never take effect and is
+//     resubmitted.
 //
-// So neither an answer that got lost, nor a leader that ended or lost its place, leaves
-// anything unknown, and no command takes effect twice, with a key or without one. Unknown (P5)
-// is only what a caller did not wait for, and what a node has skipped by a snapshot.
+// Lost responses and leader changes therefore cause neither unknown outcomes nor duplicates, even
+// without an idempotency key. An outcome is unknown (P5) only if the caller stops waiting or a
+// snapshot install skips the entry.
 
-// forwarder is the part of a proposer that a node alone does not have. What is guarded, is
-// guarded by the proposer's lock.
+// forwarder is the cluster-only part of a proposer, and shares its lock.
 type forwarder[R any] struct {
 	p    *proposer[R]
 	self string
-	// leader is who leads, as far as this node knows, and in which term; "" for nobody.
+	// leader returns the known leader, or "", and its term.
 	leader func() (node string, term uint64)
-	// ask hands a batch to another node. stop ends the wait for its answer.
+	// ask sends a batch to a peer. Closing stop cancels the wait.
 	ask func(stop <-chan struct{}, node string, body []byte) ([]byte, error)
-	// learn is told that the leader of a term has committed the entry at index, of that term.
+	// learn reports that the leader committed the entry at index in its own term.
 	learn func(leader string, term, index uint64)
-	// catchUp applies what is committed, if there is a leader to ask.
+	// catchUp waits for committed entries to be applied, if there is a leader.
 	catchUp func(ctx context.Context)
 
-	// Guarded by mu of the proposer:
-	number     uint64      // of the newest batch; drawn at the start
-	reached    uint64      // the newest term of which an entry was applied
-	away       []*batch[R] // handed over, and only the log can tell what became of them
-	applying   []*batch[R] // of the entry that the FSM goroutine has in its hands
-	paused     bool        // until timer
+	// Guarded by proposer.mu:
+	number     uint64      // latest batch number; randomized at startup
+	reached    uint64      // highest applied term
+	away       []*batch[R] // submitted; only the log can reveal the outcome
+	applying   []*batch[R] // batches of the entry being applied
+	paused     bool        // until timer fires
 	timer      *time.Timer
 	leaderless bool
-	since      time.Time // when a leader was found: the queue ages from then on
-	to         string    // the leader to whom the next batch goes, and its term
+	since      time.Time // when a leader was found; queue age counts from here
+	to         string    // leader and term for the next batch
 	term       uint64
 	senders    map[string]*sender // see forwarded.go
 }
 
-// trip is one handing over of a batch.
+// trip is one submission of a batch.
 type trip struct {
 	number, term uint64
 	to           string        // "" for raft
-	over         chan struct{} // closed when it is known what became of the batch
+	over         chan struct{} // closed once the outcome is known
 	body         []byte
 	traces       []tracing.Parent
 }
@@ -66,13 +63,13 @@ type trip struct {
 var errSkipped = fmt.Errorf("%w: this node was behind and received a snapshot instead of the result", ErrUnknown)
 
 const (
-	// leaderLook is the pause before a look for a leader, or another attempt at one.
+	// leaderLook is the delay before rechecking or retrying the leader.
 	leaderLook = 5 * time.Millisecond
-	// lostLookMax is the longest pause before another look for what became of a batch.
+	// lostLookMax caps the backoff when polling for a batch's outcome.
 	lostLookMax = 100 * time.Millisecond
 )
 
-// wayLocked reports whether a batch can be handed over. If not, it tries again later.
+// wayLocked reports whether a batch can be submitted. Without a leader it schedules a retry.
 func (f *forwarder[R]) wayLocked() bool {
 	if len(f.p.queue) == 0 || f.paused {
 		return false
@@ -110,8 +107,8 @@ func (f *forwarder[R]) pauseLocked() {
 	})
 }
 
-// bindLocked gives a batch its number and its way, and reports whether that leads to another
-// node. On its way to raft it takes along what fits into one entry.
+// bindLocked numbers and routes a batch, and reports whether it was forwarded. On the leader it
+// merges as many queued batches as fit in one entry.
 func (f *forwarder[R]) bindLocked(b *batch[R]) (away bool) {
 	b.with = nil
 	if !f.p.leading {
@@ -145,13 +142,13 @@ func (f *forwarder[R]) bindLocked(b *batch[R]) (away bool) {
 
 func (f *forwarder[R]) numberLocked(b *batch[R]) {
 	if b.tell != nil {
-		return // another node's
+		return // numbered by the forwarding node
 	}
 	f.number++
 	b.trip = &trip{number: f.number, term: f.p.term, over: make(chan struct{})}
 }
 
-// carry hands a batch to the leader, until it is known what became of it.
+// carry resends a batch to the leader until its outcome is known.
 func (f *forwarder[R]) carry(b *batch[R], t *trip) {
 	defer f.p.notifiers.end()
 	pause := leaderLook
@@ -180,7 +177,7 @@ func (f *forwarder[R]) carry(b *batch[R], t *trip) {
 	}
 }
 
-// lookAgain lets this node hear from whoever leads now.
+// lookAgain catches up with the current leader.
 func (f *forwarder[R]) lookAgain(over <-chan struct{}) {
 	ctx, cancel := context.WithTimeout(context.Background(), lostLookMax)
 	defer cancel()
@@ -194,7 +191,7 @@ func (f *forwarder[R]) lookAgain(over <-chan struct{}) {
 	f.catchUp(ctx)
 }
 
-// follow looks for what became of a batch that was with raft when leadership was lost.
+// follow polls for the outcome of a batch that was in flight when leadership was lost.
 func (f *forwarder[R]) follow(t *trip) {
 	defer f.p.notifiers.end()
 	for pause := leaderLook; sleep(t.over, pause); pause = min(2*pause, lostLookMax) {
@@ -202,7 +199,7 @@ func (f *forwarder[R]) follow(t *trip) {
 	}
 }
 
-// sleep reports whether over is still open after it.
+// sleep waits for d. It returns false if the channel is closed first.
 func sleep(over <-chan struct{}, d time.Duration) bool {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
@@ -214,7 +211,7 @@ func sleep(over <-chan struct{}, d time.Duration) bool {
 	}
 }
 
-// repeat puts a batch back that was certainly not proposed.
+// repeat requeues a batch that was definitely not proposed.
 func (f *forwarder[R]) repeat(b *batch[R], t *trip) {
 	f.p.mu.Lock()
 	defer f.p.mu.Unlock()
@@ -223,8 +220,7 @@ func (f *forwarder[R]) repeat(b *batch[R], t *trip) {
 	}
 }
 
-// refuse ends a batch that the leader does not take, for a reason that another one would have
-// too.
+// refuse fails a batch that any leader would reject.
 func (f *forwarder[R]) refuse(b *batch[R], t *trip, err error) {
 	f.p.mu.Lock()
 	ours := b.trip == t && f.releaseLocked(b)
@@ -236,7 +232,7 @@ func (f *forwarder[R]) refuse(b *batch[R], t *trip, err error) {
 	}
 }
 
-// releaseLocked takes a batch off those that are away; false if it was none.
+// releaseLocked removes b from forwarder.away and reports whether it was there.
 func (f *forwarder[R]) releaseLocked(b *batch[R]) bool {
 	i := slices.Index(f.away, b)
 	if i < 0 {
@@ -250,8 +246,8 @@ func (f *forwarder[R]) releaseLocked(b *batch[R]) bool {
 	return true
 }
 
-// blockLocked is the batch that what waits must not overtake. A leader has none: its first entry
-// tells what became of those that are away.
+// blockLocked returns the batch that queued batches must not overtake. A leader has none, because
+// its first entry resolves all outstanding batches.
 func (f *forwarder[R]) blockLocked() *batch[R] {
 	if len(f.away) == 0 || f.p.leading {
 		return nil
@@ -259,10 +255,10 @@ func (f *forwarder[R]) blockLocked() *batch[R] {
 	return f.away[0]
 }
 
-// againLocked puts batches back at the head of the queue, to be handed over after a pause.
+// againLocked returns batches to the head of the queue, to be resubmitted after a delay.
 func (f *forwarder[R]) againLocked(again ...*batch[R]) {
 	for _, b := range again {
-		b.closed, b.position = false, nil // callers can take commands out again
+		b.closed, b.position = false, nil // commands can be withdrawn again
 		for _, slot := range b.left {
 			b.withdrawLocked(slot)
 		}
@@ -274,13 +270,13 @@ func (f *forwarder[R]) againLocked(again ...*batch[R]) {
 	f.pauseLocked()
 }
 
-// failedLocked is told that raft has not taken a batch, or has given it up. It returns those of
-// the entry's batches that end with the error.
+// failedLocked handles a raft error for b's entry. It returns the batches that should fail with
+// err.
 func (f *forwarder[R]) failedLocked(b *batch[R], err error) (ended []*batch[R]) {
 	var again []*batch[R]
 	for _, x := range b.together() {
 		switch {
-		case x.claimed: // its entry was applied all the same
+		case x.claimed: // applied despite the error
 		case x.tell != nil, f.p.closed, x.skipped, !IsUnknown(err) && !errors.Is(err, ErrNotLeader):
 			ended = append(ended, x)
 		case !IsUnknown(err), x.trip.term < f.reached:
@@ -297,9 +293,8 @@ func (f *forwarder[R]) failedLocked(b *batch[R], err error) (ended []*batch[R]) 
 	return ended
 }
 
-// claim is called by the FSM goroutine with every entry, before it is applied. It returns the
-// batches of this node that the entry carries, with a place for the answers, and lets go what an
-// entry of this term proves to be nowhere.
+// claim is called by the FSM goroutine before applying each entry. It returns this node's batches
+// in the entry and a reply buffer, and requeues outstanding batches of earlier terms.
 func (f *forwarder[R]) claim(index, term uint64, e *entry) (ours []*batch[R], replies []R) {
 	p := f.p
 	p.mu.Lock()
@@ -338,14 +333,13 @@ func (f *forwarder[R]) claim(index, term uint64, e *entry) (ours []*batch[R], re
 	p.mu.Unlock()
 	p.launchBeside(next)
 	for _, b := range ours {
-		if b.tell != nil { // it is durable, and the other node applies it itself
+		if b.tell != nil { // durable; the forwarding node applies it locally
 			b.tell(Commit{Index: index, Term: term}, nil)
 		}
 	}
 	return ours, replies
 }
 
-// findLocked finds a batch that was handed over.
 func (f *forwarder[R]) findLocked(number uint64) *batch[R] {
 	for _, b := range f.p.unapplied {
 		for _, x := range b.together() {

@@ -10,15 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// A batch goes to the leader in one frame, and back comes what it said. Little endian; golden in
-// forward_test.go:
+// handover is the leader's response to a forwarded batch. The format is little endian, with golden
+// bytes in forward_test.go:
 //
-//	number u64 | term u64 | count u32 | count × (length u32 | bytes) | left u32
-//	answer: state u8 | term u64 | index u64 | text
+//	request   number u64 | term u64 | count u32 | count × (length u32 | bytes) | timeout u32
+//	response  state u8 | term u64 | index u64 | text
 //
-// Taken means: the entry at index, of that term, is committed. It is the batch's, or one that was
-// newest when the batch came a second time. Left is for how many milliseconds somebody waits for an
-// answer; 0, or without it, for ever.
+// handedTaken means that the entry at index and term is committed: the batch's entry or, for a
+// duplicate, the latest one. The timeout is in ms; 0 or absent means none.
 type handover struct {
 	state       handed
 	term, index uint64
@@ -29,31 +28,30 @@ type handed uint8
 
 const (
 	handedTaken handed = 1
-	// handedLost: the node does not lead in that term, or no longer. It may have before it
-	// started again, so the log will tell: another term has begun, or will.
+	// handedLost means that the node is not the leader of that term. It may have been earlier, so
+	// the log of a later term decides the outcome.
 	handedLost handed = 2
-	// From here on the leader of the term says that the batch was not proposed.
-	handedSoon     handed = 3 // it has only just begun to lead
+	// The remaining states mean that the batch was not proposed.
+	handedSoon     handed = 3 // the leader was only just elected
 	handedFull     handed = 4
 	handedTooLarge handed = 5
 	handedClock    handed = 6
 	handedRefused  handed = 7
 )
 
-// errSoon: raft leads, and the proposer has not heard of it.
+// errSoon means that raft is the leader but has not yet notified the proposer.
 var errSoon = fmt.Errorf("%w yet", ErrNotLeader)
 
-// processesMax is how many processes of a node are told apart within one of this node's.
+// processesMax is the number of incarnations tracked per peer.
 const processesMax = 8
 
-// sender is what the leader remembers of another node, so that no batch is taken twice however
-// often the network repeats it. Only the leader of a term takes batches of that term, and a
-// process that starts again never leads in a term of its life before.
+// sender deduplicates a peer's batches. Memory suffices, because only a term's leader accepts its
+// batches and a restarted process never leads an earlier term.
 type sender struct{ processes []senderProcess }
 
 type senderProcess struct {
-	life, newest uint32 // the upper and the lower half of a batch's number
-	refused      error  // of the newest
+	life, newest uint32 // high and low halves of the batch number
+	refused      error  // for the newest batch
 }
 
 func encodeHandover(t *trip, count int, commands [][]byte, left time.Duration) []byte {
@@ -104,7 +102,6 @@ func decodeAnswered(body []byte) (handover, error) {
 	return h, nil
 }
 
-// handedOver is what an outcome says to the node whose batch it is.
 func handedOver(c Commit, err error) handover {
 	h := handover{term: c.Term, index: c.Index}
 	switch {
@@ -126,7 +123,6 @@ func handedOver(c Commit, err error) handover {
 	return h
 }
 
-// err is the reverse, for what the callers of a batch are told.
 func (h handover) err() error {
 	switch h.state {
 	case handedFull:
@@ -139,7 +135,7 @@ func (h handover) err() error {
 	return fmt.Errorf("%w: the leader returned: %s", ErrNotProposed, h.text)
 }
 
-// take gets a batch of another node. It returns at once.
+// take accepts a forwarded batch without blocking.
 func (f *forwarder[R]) take(in inbound) {
 	answer := func(h handover) { in.reply(encodeAnswered(h), nil) }
 	t, commands, left, err := decodeHandover(in.frame.Body)
@@ -152,7 +148,8 @@ func (f *forwarder[R]) take(in inbound) {
 	l, before := f.noteLocked(in.from, t.number)
 	if before {
 		h := handover{state: handedLost}
-		switch index := p.prog.applied.Load(); { // before its term: that is the entry's, or a later one
+		// load before the term, which is then at least the entry's
+		switch index := p.prog.applied.Load(); {
 		case l.refused != nil && uint32(t.number) == l.newest:
 			h = handedOver(Commit{}, l.refused)
 		case p.leading && p.term == p.prog.term.Load():
@@ -184,12 +181,12 @@ func (f *forwarder[R]) take(in inbound) {
 		b.tell(Commit{}, err)
 	}
 	if next != nil {
-		go p.launch(next) // raft may have to write first
+		go p.launch(next) // may block on a raft write
 	}
 }
 
-// noteLocked remembers the number of a batch, and reports whether it, or a later one of the same
-// life, has come before.
+// noteLocked records a batch number and reports whether it, or a later one from the same
+// incarnation, was already seen.
 func (f *forwarder[R]) noteLocked(node string, number uint64) (l *senderProcess, before bool) {
 	s := f.senders[node]
 	if s == nil {
@@ -212,7 +209,6 @@ func (f *forwarder[R]) noteLocked(node string, number uint64) (l *senderProcess,
 	return &s.processes[len(s.processes)-1], false
 }
 
-// queueLocked puts a batch of another node into the queue.
 func (f *forwarder[R]) queueLocked(b *batch[R], commands [][]byte) (next *batch[R], err error) {
 	p := f.p
 	if !p.leading || p.term != b.trip.term {

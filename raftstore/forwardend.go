@@ -2,10 +2,10 @@ package raftstore
 
 import "slices"
 
-// What becomes of batches whose answers will never come.
+// This file fails batches whose replies will never arrive.
 
-// skip is told that the machine was replaced by a snapshot: what the entries before it answered
-// will never be known here.
+// skip fails outstanding batches after a snapshot install, since replies to the skipped entries are
+// unavailable.
 func (f *forwarder[R]) skip(term uint64) {
 	f.p.mu.Lock()
 	f.reached = max(f.reached, term)
@@ -23,7 +23,7 @@ func (f *forwarder[R]) skip(term uint64) {
 	}
 }
 
-// shutLocked ends the search for what became of batches.
+// shutLocked stops tracking outstanding batches and returns them.
 func (f *forwarder[R]) shutLocked() (lost []*batch[R]) {
 	if f.timer != nil {
 		f.timer.Stop()
@@ -39,8 +39,8 @@ func (f *forwarder[R]) dropAwayLocked() []*batch[R] {
 	return lost
 }
 
-// keepOwnLocked leaves in the queue what this node's callers wait for, and returns the rest:
-// other nodes hand theirs over again, and a control entry is its leader's.
+// keepOwnLocked keeps local commands queued and returns the rest. Peers resubmit their own batches,
+// and control entries do not outlive their leader.
 func (f *forwarder[R]) keepOwnLocked() (dropped []*batch[R]) {
 	var own []*batch[R]
 	for _, b := range f.p.queue {

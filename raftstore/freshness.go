@@ -6,21 +6,20 @@ import (
 	"time"
 )
 
-// freshness tells how old what a replica holds may be. With its entries, and where there are
-// none every few milliseconds, a leader says how much of the log is committed. Once the machine
-// has applied that much, it holds all that was acknowledged before the leader said so.
+// freshness estimates replica staleness. The leader sends its commit index with entries, or every
+// few milliseconds when idle. Once that index is applied, the replica is current as of that
+// message.
 //
-// It goes by the clock of this process alone, from when the message was read: a message that
-// lay in a buffer while the process was stopped is older than it seems. So it is for operators,
-// and for reads that may be old; one that may not asks for a read index.
+// Age is measured locally from when the message was read, so a process pause understates it. Use it
+// only for monitoring and stale reads; linearizable reads need ReadIndex.
 type freshness struct {
 	mu    sync.Mutex // guards the fields below
-	since time.Time  // the replica held then all that was committed; zero until a leader was heard
-	next  uint64     // was committed at the moment at, and had not been applied
-	at    time.Time  // zero while there is no such entry
+	since time.Time  // when the replica was last current; zero before leader contact
+	next  uint64     // commit index awaiting apply
+	at    time.Time  // when next was reported; zero if none
 }
 
-// heard notes what a leader said: commit is committed.
+// heard records the leader's commit index.
 func (f *freshness) heard(commit, applied uint64, at time.Time) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -30,8 +29,8 @@ func (f *freshness) heard(commit, applied uint64, at time.Time) {
 	}
 }
 
-// led notes that this node has led until now: nobody else has committed anything before a majority last answered
-// it. That is zero if none did.
+// led records a step-down. No other leader can have committed before majorityAt, the last quorum
+// contact, which is zero if there was none.
 func (f *freshness) led(commit, applied uint64, majorityAt time.Time) {
 	if majorityAt.IsZero() {
 		return
@@ -48,7 +47,7 @@ func (f *freshness) lookLocked(applied uint64) {
 	}
 }
 
-// age is false until the replica has been as new as a leader.
+// age returns false until the replica has caught up once.
 func (f *freshness) age(applied uint64, now time.Time) (time.Duration, bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -56,8 +55,8 @@ func (f *freshness) age(applied uint64, now time.Time) (time.Duration, bool) {
 	return max(0, now.Sub(f.since)), !f.since.IsZero()
 }
 
-// committedAtLeader reads from the body of an append what raft does not get to see whole: see
-// decodeAppend. A heartbeat says 0.
+// committedAtLeader returns an append's commit index before decodeAppend caps it. It is 0 for a
+// heartbeat.
 func committedAtLeader(body []byte) uint64 {
 	if len(body) < appendHead {
 		return 0
@@ -65,8 +64,8 @@ func committedAtLeader(body []byte) uint64 {
 	return binary.LittleEndian.Uint64(body[3*8:])
 }
 
-// Age is how old what this replica holds may be: nothing while it leads. It is false while that
-// is not known, since the node has not caught up with a leader yet.
+// Age estimates how stale this replica may be, which is 0 on the leader. It returns false until the
+// node has caught up once.
 func (g *Group[R]) Age() (time.Duration, bool) {
 	if g.ready.isOpen() {
 		return 0, true

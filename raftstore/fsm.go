@@ -8,11 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// fsm is the raft.BatchingFSM over a Machine, and the only place that meets raft's
-// any. raft calls Apply, ApplyBatch, Snapshot and Restore from one goroutine.
-//
-// It keeps its own applied index (R8) and skips what the machine has: after a
-// start from a snapshot raft hands out entries again.
+// fsm adapts a Machine to raft.BatchingFSM. raft calls it from one goroutine. It tracks its own
+// applied index (R8) and skips entries that raft redelivers after starting from a snapshot.
 type fsm[R any] struct {
 	group    uint32
 	machine  Machine[R]
@@ -20,11 +17,11 @@ type fsm[R any] struct {
 	prop     *proposer[R]
 	failStop *failStop
 	met      *groupMetrics
-	// supported is the newest version this binary can follow; keepVersion makes a
-	// raised one durable, so that the next start can refuse before it loads.
+	// supported is the highest version this binary supports. keepVersion persists a raised version
+	// so that startup can reject it before loading.
 	supported   uint32
 	keepVersion func(uint32) error
-	// applied is told after an entry of the given term was applied.
+	// appliedTerm is called after each entry is applied.
 	appliedTerm func(term uint64)
 	snapshotDue func()
 	digests     *digests
@@ -32,14 +29,14 @@ type fsm[R any] struct {
 	// Reused between entries.
 	decoded entry
 	passed  Entry
-	ours    []*batch[R] // that the entry carries; of a cluster
+	ours    []*batch[R] // this node's batches in the entry; cluster only
 	answers []any
 }
 
 var _ raft.BatchingFSM = (*fsm[int])(nil)
 
-// ApplyBatch applies committed entries in order. The answers raft wants are nils:
-// ours go to the proposer's batch, by value.
+// ApplyBatch applies committed entries in order. It returns nils; replies go directly to the
+// proposer's batch.
 func (f *fsm[R]) ApplyBatch(logs []*raft.Log) []any {
 	if len(logs) > len(f.answers) {
 		f.answers = make([]any, len(logs))
@@ -70,7 +67,7 @@ func (f *fsm[R]) one(l *raft.Log) {
 	if flight != nil && !flight.carries(l.Data) {
 		flight = nil
 	}
-	back := flight != nil && flight.kind == entryTurnBack // what comes behind it needs its time
+	back := flight != nil && flight.kind == entryTurnBack // later entries need the rewound time
 	if flight != nil && f.prop.forward == nil && !back {
 		f.prop.committed(flight)
 	}
@@ -107,7 +104,7 @@ func (f *fsm[R]) entry(l *raft.Log, flight *batch[R]) error {
 	if err := f.version(e); err != nil {
 		return err
 	}
-	if e.term != 0 && e.term != l.Term { // on every node alike
+	if e.term != 0 && e.term != l.Term { // stale submission, ignored by every node
 		e.commands, e.batches = e.commands[:0], e.batches[:0]
 	}
 	var replies []R
@@ -141,8 +138,8 @@ func (f *fsm[R]) entry(l *raft.Log, flight *batch[R]) error {
 	return nil
 }
 
-// version follows the active version: the group's first TermStart sets it, later
-// only RaiseVersion raises it. Both are entries, so every member agrees.
+// version updates the active version, which the first TermStart sets and only RaiseVersion raises.
+// Both are log entries, so all members agree.
 func (f *fsm[R]) version(e *entry) error {
 	active := f.prog.version.Load()
 	raised := active
@@ -163,10 +160,8 @@ func (f *fsm[R]) version(e *entry) error {
 	return nil
 }
 
-// Snapshot notes the state of this moment, without I/O (R5).
-//
-// After a fail-stop whose exit returned, the machine no longer follows raft's index.
-// A snapshot of it would be wrong, and would stay wrong after a restart.
+// Snapshot captures the state without I/O (R5). It fails after a fail-stop, when the machine no
+// longer matches raft's index and a snapshot would persist the mismatch.
 func (f *fsm[R]) Snapshot() (raft.FSMSnapshot, error) {
 	if f.failStop.failed.Load() {
 		return nil, ErrFailed
@@ -190,7 +185,7 @@ func (f *fsm[R]) Snapshot() (raft.FSMSnapshot, error) {
 func (f *fsm[R]) Restore(r io.ReadCloser) error {
 	h, err := loadSnapshot(f.machine, r)
 	if err != nil {
-		// The machine may be half of something: only a start can help.
+		// The machine may be partially restored, which only a restart can fix.
 		f.failStop.fail("group %d: restore: %v", f.group, err)
 		return err
 	}
@@ -210,14 +205,14 @@ func loadSnapshot[R any](m Machine[R], r io.Reader) (snapshotHeader, error) {
 	if err := m.Restore(body); err != nil {
 		return h, fmt.Errorf("restore machine: %w", err)
 	}
-	// A machine may know its end; the trailer must verify all the same.
+	// Verify the trailer even if the machine stopped reading before EOF.
 	if n, err := io.Copy(io.Discard, body); err != nil || n != 0 {
 		return h, fmt.Errorf("%w: the machine left %d bytes of the snapshot: %w", ErrCorrupt, n, err)
 	}
 	return h, nil
 }
 
-// adopt makes progress say what a snapshot holds.
+// adopt resets progress to a snapshot's position.
 func (p *progress) adopt(h snapshotHeader) {
 	p.term.Store(h.Term)
 	p.stamp.Store(h.Stamp)
@@ -227,7 +222,7 @@ func (p *progress) adopt(h snapshotHeader) {
 	p.publish(h.Index)
 }
 
-// fsmSnapshot is the Machine's snapshot and what else belongs to that moment.
+// fsmSnapshot is a Machine snapshot with its metadata.
 type fsmSnapshot struct {
 	state    Snapshot
 	stamp    int64

@@ -7,29 +7,29 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// giveWay settles who stands for election where several nodes miss their leader at about the same time.
+// giveWay picks the candidate when several nodes lose their leader at about the same time.
 //
-// Before it stands, a node asks the others for a pre-vote. raft refuses that while it counts on a leader,
-// even on one that it has not heard for long, and who was refused waits for a timer before it asks again.
-// So a node that is asked, and misses the leader too, gives that up first. It does not ask itself then:
-// the votes would be split. Where two have asked at once, the one with the smaller id goes on.
+// raft denies a pre-vote while it has a leader, however silent, and the candidate then waits a full
+// timeout. So a node first drops a silent leader when it receives a pre-vote request, and after
+// granting one does not campaign itself, which would split the vote. Of two simultaneous
+// candidates, the smaller ID proceeds.
 //
-// No promise rests on pre-votes. They only keep nodes that are cut off from disturbing the others.
+// Safety does not depend on pre-votes; they only prevent disruption by partitioned nodes.
 type giveWay struct {
-	mu    sync.Mutex                 // held while raft has a question for a pre-vote
-	ours  raft.RequestPreVoteRequest // what this node has asked others
-	asked time.Time                  // when that was
-	gave  time.Time                  // when another node was told to go on
+	mu    sync.Mutex                 // held while raft handles a pre-vote
+	ours  raft.RequestPreVoteRequest // this node's latest request
+	asked time.Time                  // when it was sent
+	gave  time.Time                  // when a pre-vote was last granted
 }
 
-// electionTime is how long an election takes at most, where nothing is in its way.
+// electionTime returns the maximum duration of an uncontested election.
 func (b *backoff) electionTime() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.by() * min(b.usual/2, takeOverStep)
 }
 
-// mayAsk reports whether this node goes on to ask for pre-votes.
+// mayAsk reports whether this node may request pre-votes.
 func (w *giveWay) mayAsk(q *raft.RequestPreVoteRequest, most time.Duration) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -40,7 +40,6 @@ func (w *giveWay) mayAsk(q *raft.RequestPreVoteRequest, most time.Duration) bool
 	return true
 }
 
-// preVote answers another node that wants to stand for election.
 func (t *peerTransport) preVote(in inbound, q *raft.RequestPreVoteRequest) (any, error) {
 	w := &t.giveWay
 	w.mu.Lock()
@@ -58,7 +57,7 @@ func (t *peerTransport) preVote(in inbound, q *raft.RequestPreVoteRequest) (any,
 	return a, err
 }
 
-// miss gives up the leader of this node if it has been silent for long, when another node misses it.
+// miss drops a long-silent leader when another node campaigns.
 func (g *Group[R]) miss(candidate string) {
 	leader := g.Leader()
 	if _, voter := g.turnWithout(); !voter || leader == "" || leader == candidate || g.raft.State() != raft.Follower {
@@ -69,11 +68,11 @@ func (g *Group[R]) miss(candidate string) {
 	})
 }
 
-// giveUpMax is how often raft is looked at whether it has given its leader up. It may write to the disk.
+// giveUpMax limits polling for raft to drop its leader, which a disk write may delay.
 const giveUpMax = 50
 
-// giveUp ends raft's wait for a leader that was silent for longer than leaders wait for others. follows
-// looks whether raft still does.
+// giveUp makes raft drop a leader that has been silent for longer than the leader lease. follows
+// polls whether raft still has that leader.
 func (b *backoff) giveUp(silent time.Duration, follows func() bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

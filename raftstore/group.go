@@ -10,8 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Group replicates one Machine. Its methods may be called from any number of
-// goroutines.
+// Group replicates one Machine. It is safe for concurrent use.
 type Group[R any] struct {
 	host *Host
 	cfg  GroupConfig
@@ -25,18 +24,18 @@ type Group[R any] struct {
 	prop      *proposer[R]
 	raft      *raft.Raft
 	reads     readIndexer
-	asks      readIndexer    // of a node that does not lead
-	transport *peerTransport // nil where there are no other nodes
+	asks      readIndexer
+	transport *peerTransport // nil if standalone
 	backoff   backoff
 	digests   digests
 
-	installing sync.Mutex                                   // held while a snapshot of the leader is on its way
-	rely       func(ctx context.Context, node string) error // nil for a machine that is whole in its snapshots
+	installing sync.Mutex                                   // held while receiving a snapshot
+	rely       func(ctx context.Context, node string) error // nil unless the machine implements Relying
 	takingOver atomic.Bool
 
 	notify      chan bool     // raft's leadership changes; raft blocks on it
-	snapshotDue chan struct{} // one token: enough log has gathered
-	joins       chan struct{} // one place: see snapshotFor
+	snapshotDue chan struct{} // signals that the log has reached the snapshot threshold
+	joins       chan struct{} // serializes snapshotFor
 	stop        chan struct{}
 	loops       sync.WaitGroup
 
@@ -52,15 +51,14 @@ type readiness struct {
 	term    uint64
 	open    bool
 	ch      chan struct{} // closed while open
-	lost    chan struct{} // closed when it is open no longer; made when it opens
+	lost    chan struct{} // created on opening, closed when readiness is lost
 }
 
-// Propose replicates one command and returns the machine's answer to it. cmd is
-// handed over: the caller must not touch it again, whatever the outcome (R3).
+// Propose replicates a command and returns the machine's reply. It takes ownership of cmd, whatever
+// the outcome (R3).
 //
-// An error is of exactly one family: ErrNotProposed (nothing happened) or
-// ErrUnknown (it may have). A context that ends while the command waits in the
-// queue takes it out (not proposed); one that ends later leaves it unknown.
+// An error wraps either ErrNotProposed or ErrUnknown. Canceling ctx withdraws a command that is
+// still queued; after that the outcome is unknown.
 func (g *Group[R]) Propose(ctx context.Context, cmd []byte) (R, Commit, error) {
 	if err := g.host.failStop.err(); err != nil {
 		var none R
@@ -69,13 +67,11 @@ func (g *Group[R]) Propose(ctx context.Context, cmd []byte) (R, Commit, error) {
 	return g.prop.one(ctx, cmd)
 }
 
-// ProposeAll replicates commands in order, in as few entries as the bounds allow,
-// and writes their answers to replies, which has the length of cmds. Other
-// commands may take effect in between where it takes several entries.
+// ProposeAll replicates cmds in order, in as few entries as possible, and fills replies, which must
+// have the same length. Other commands may interleave between entries.
 //
-// Without an error all were applied; the Commit is the last entry's. An
-// ErrNotProposed means that none was and none will be. An ErrUnknown means that
-// any of them may have been, and replies says nothing.
+// On success it returns the last entry's Commit. ErrNotProposed means that no command was or will
+// be applied. ErrUnknown means that any may have been, and replies is undefined.
 func (g *Group[R]) ProposeAll(ctx context.Context, cmds [][]byte, replies []R) (Commit, error) {
 	if err := g.host.failStop.err(); err != nil {
 		return Commit{}, err
@@ -83,8 +79,8 @@ func (g *Group[R]) ProposeAll(ctx context.Context, cmds [][]byte, replies []R) (
 	return g.prop.all(ctx, cmds, replies)
 }
 
-// Ready is closed while this node leads the group and has applied an entry of its
-// term. The channel is another one after a loss of leadership.
+// Ready returns a channel that is closed once this node is the leader and has applied an entry of
+// its term. Losing leadership replaces the channel.
 func (g *Group[R]) Ready() <-chan struct{} {
 	g.ready.mu.Lock()
 	defer g.ready.mu.Unlock()
@@ -105,13 +101,13 @@ func (g *Group[R]) WaitReady(ctx context.Context) error {
 	}
 }
 
-// Applied is the index of the newest entry that the machine holds.
+// Applied returns the index of the last applied entry.
 func (g *Group[R]) Applied() uint64 { return g.prog.applied.Load() }
 
-// LastStamp is the replicated time: the greatest stamp applied, unix ms.
+// LastStamp returns the replicated time: the highest applied timestamp, in Unix ms.
 func (g *Group[R]) LastStamp() int64 { return g.prog.stamp.Load() }
 
-// WaitApplied waits until the machine holds the entry at index.
+// WaitApplied waits until the entry at index is applied.
 func (g *Group[R]) WaitApplied(ctx context.Context, index uint64) error {
 	if err := g.host.failStop.err(); err != nil {
 		return err
@@ -119,8 +115,7 @@ func (g *Group[R]) WaitApplied(ctx context.Context, index uint64) error {
 	return g.prog.wait(ctx, g.stop, index)
 }
 
-// RaiseVersion raises the group's active version to v, by a command of the log:
-// every later entry carries it. Every member has to support it.
+// RaiseVersion raises the active version to v for all later entries. Every member must support v.
 func (g *Group[R]) RaiseVersion(ctx context.Context, v uint32) error {
 	if err := g.host.failStop.err(); err != nil {
 		return err
@@ -136,9 +131,8 @@ func (g *Group[R]) RaiseVersion(ctx context.Context, v uint32) error {
 	return g.prop.control(ctx, entryRaiseVersion, v)
 }
 
-// TurnBack sets replicated time back to the clock, by an entry of the log that every
-// replica applies. The caller keeps all commands out until it returns: one that is
-// stamped before it was applied would carry the old time on.
+// TurnBack rewinds replicated time to the clock on every replica. The caller must block all
+// commands until it returns, since one stamped earlier would restore the old time.
 func (g *Group[R]) TurnBack(ctx context.Context) error {
 	if err := g.host.failStop.err(); err != nil {
 		return err
@@ -168,7 +162,7 @@ func (g *Group[R]) leadership() {
 	}
 }
 
-// change notes an election, and reports whether this node has led until then.
+// change records an election result and reports whether this node was previously a ready leader.
 func (r *readiness) change(leading bool, term, applied uint64) (led bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -201,8 +195,8 @@ func (r *readiness) lookLocked(applied uint64) {
 	}
 }
 
-// Close stops the group: proposals are refused, the one in flight is waited for,
-// then everything that OpenGroup started ends, in reverse order (R7).
+// Close rejects new proposals, waits for the one in flight, and shuts the group down in reverse
+// order of opening (R7).
 func (g *Group[R]) Close() error {
 	g.closeOnce.Do(func() { g.closeErr = g.close() })
 	return g.closeErr
@@ -227,7 +221,7 @@ func (g *Group[R]) close() error {
 	g.reads.rounds.Wait()
 	g.asks.rounds.Wait()
 	g.loops.Wait()
-	g.prop.notifiers.wait() // for those that the FSM goroutine has begun since
+	g.prop.notifiers.wait() // the FSM goroutine may have started more
 	g.prop.notifiers.crew.Close()
 	g.digests.running.Wait()
 	g.host.unregister(g.cfg.ID)

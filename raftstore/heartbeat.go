@@ -6,25 +6,23 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// heartbeats are answered while raft's main loop writes entries to the disk. It answers one request after
-// the other, and a heartbeat behind a slow write would come too late: the leader would give up, although
-// all follow it.
+// heartbeats lets a follower acknowledge heartbeats while raft's main loop is writing entries. A
+// heartbeat queued behind a slow write could make a healthy leader step down.
 //
-// While the loop has entries of a leader in its hands it can neither vote nor hear of another term. So a
-// heartbeat of the same leader and term tells it nothing. No promise rests on the answer: reads ask for
-// terms (readindex.go).
+// During the write the loop can neither vote nor change terms, so a heartbeat from the same leader
+// and term carries no new information. Safety does not depend on the response, because reads probe
+// terms directly (readindex.go).
 type heartbeats struct {
-	accepted led                 // whose entries raft took last; for deliver's goroutine alone
-	writing  atomic.Pointer[led] // whose entries raft has in its hands, if it took others of them before
+	accepted led                 // source of the last accepted append; used only by deliver
+	writing  atomic.Pointer[led] // source of the append in progress, if equal to accepted
 }
 
-// led is a leader in its term.
 type led struct {
 	node string
 	term uint64
 }
 
-// begin notes that raft gets entries. The caller ends it with their answer.
+// begin marks an append as in progress. The caller must call end with raft's response.
 func (h *heartbeats) begin(from string, q *raft.AppendEntriesRequest) {
 	if by := (led{from, q.Term}); len(q.Entries) > 0 && h.accepted == by {
 		h.writing.Store(&by)
@@ -38,10 +36,9 @@ func (h *heartbeats) end(from string, answer any) {
 	}
 }
 
-// heartbeatBytesMax is more than a heartbeat has.
 const heartbeatBytesMax = 64
 
-// beatsOn answers a heartbeat that would only wait.
+// beatsOn responds to a heartbeat that would wait behind a write, and reports whether it did.
 func (t *peerTransport) beatsOn(in inbound) bool {
 	by := t.heartbeats.writing.Load()
 	if by == nil || in.from != by.node || in.frame.Kind != askAppend || len(in.frame.Body) > heartbeatBytesMax {

@@ -19,10 +19,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/machine"
 )
 
-// Host owns what the groups of one process share: the directory and its lock, the
-// Pebble of all logs, votes and terms, the watchdog, the synced marks, and the
-// permission to write a snapshot (one at a time, so that two do not fight for the
-// disk).
+// Host owns the resources shared by a process's groups: the locked directory, the Pebble database,
+// the watchdog and the synced marks. It allows one snapshot write at a time, to limit disk
+// contention.
 type Host struct {
 	cfg       Config
 	identity  identity
@@ -31,10 +30,10 @@ type Host struct {
 	db        *pebble.DB
 	met       *metrics
 	guard     *guardfs.Guard
-	disk      vfs.FS     // Config.FS as the caller gave it; Config.FS is watched
-	emergency vfs.FS     // disk for what must be written, also when it is full
-	slow      guardfs.Op // the watchdog's: what it has warned of
-	peers     *peers     // nil where there are no other nodes
+	disk      vfs.FS     // Config.FS without the watchdog
+	emergency vfs.FS     // may use reserved space when the disk is full
+	slow      guardfs.Op // the operation the watchdog last warned about
+	peers     *peers     // nil if standalone
 	handlers  *handlers
 	copies    copies
 	logFiles  *logFiles
@@ -42,11 +41,11 @@ type Host struct {
 
 	notes    syncNotes
 	repeated loglimit.Lines
-	// lossAccepted: the caller has given up what was acknowledged after wholeUntil, in
-	// unix ms. Set while the host and its groups are opened, one after another.
+	// lossAccepted means that the caller accepted losing writes after Host.wholeUntil (Unix ms). It
+	// is set while the host and its groups open, which is sequential.
 	lossAccepted bool
 	wholeUntil   int64
-	forsaken     bool          // see forsaken.go
+	forsaken     bool          // see Forsake
 	snapshotSlot chan struct{} // holds one token while a snapshot is written
 	waves        Waves
 	stop         chan struct{}
@@ -58,7 +57,7 @@ type Host struct {
 	groups map[uint32]*member
 }
 
-// member is what the host knows of a group, whatever its Machine answers with.
+// member is the host's non-generic view of a Group.
 type member struct {
 	cfg   GroupConfig
 	watch *stallWatch
@@ -75,13 +74,13 @@ type member struct {
 	openSnapshot func(context.Context) (io.ReadCloser, error)
 }
 
-// Sizes of the log Pebble. The log is read rarely (recent entries are in memory)
-// and truncated before most of it is ever flushed, so it gets little.
+// Pebble sizes are small, because recent entries are cached and most of the log is truncated before
+// it is flushed.
 const (
 	logMemTableBytes = 16 << 20
 	logMemTables     = 2
 	logCacheBytes    = 8 << 20
-	// Watched, not stalled: a write stall would be a stall of every group.
+	// Effectively disabled, since a write stall would block every group.
 	logL0StopWrites = 1000
 	// A short manifest opens fast.
 	logManifestBytes = 16 << 20
@@ -89,7 +88,7 @@ const (
 	logDropDelay = 10 * time.Second
 )
 
-// Open takes the directory, or creates it.
+// Open locks and opens the data directory, creating it if necessary.
 func Open(cfg Config) (*Host, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {
@@ -168,8 +167,8 @@ func (h *Host) openDir() error {
 	return nil
 }
 
-// damagedSettings returns the file of Pebble's own settings that cannot be read, or "". Pebble writes
-// another at each start: who would restore a backup for it loses what came since.
+// damagedSettings returns the path of an unreadable Pebble OPTIONS file, or "". Pebble rewrites it
+// at startup, so restoring a backup would lose data needlessly.
 func damagedSettings(fs vfs.FS, dir string) string {
 	names, err := fs.List(dir)
 	if err != nil {
@@ -191,9 +190,10 @@ func damagedSettings(fs vfs.FS, dir string) string {
 func (h *Host) pebbleOptions() *pebble.Options {
 	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any), rest: time.Sleep}
 	o := &pebble.Options{
-		FS:                          h.logFiles,
-		Logger:                      pebbleLog{h.failStop},
-		FormatMajorVersion:          pebble.FormatNewest, // tells a torn WAL tail from corruption inside
+		FS:     h.logFiles,
+		Logger: pebbleLog{h.failStop},
+		// distinguishes a torn WAL tail from corruption
+		FormatMajorVersion:          pebble.FormatNewest,
 		MemTableSize:                logMemTableBytes,
 		MemTableStopWritesThreshold: logMemTables,
 		CacheSize:                   logCacheBytes,
@@ -217,30 +217,27 @@ func (h *Host) pebbleOptions() *pebble.Options {
 	return o
 }
 
-// Failed reports whether the host has failed and its exit returned, or has not yet.
-// Nothing that this process remembers may be told to anybody any more.
+// Failed reports whether the host has fail-stopped. If so, no in-memory state may be served.
 func (h *Host) Failed() bool { return h.failStop.failed.Load() }
 
-// BeginWave says that several requests have arrived together. The commands that they submit
-// until the wave ends go into one log entry, where they can.
+// BeginWave marks the arrival of several requests. Commands submitted before the wave ends share a
+// log entry if possible.
 func (h *Host) BeginWave() Wave { return h.waves.Begin() }
 
-// Fail ends the process as a failed write of the log does, for whoever shares its
-// disk and can trust it no longer.
+// Fail triggers a fail-stop, for other users of the disk that can no longer trust it.
 func (h *Host) Fail(reason string) { h.failStop.fail("%s", reason) }
 
-// NodeID is the stable id of this data directory.
+// NodeID returns the data directory's stable node ID.
 func (h *Host) NodeID() string { return h.identity.NodeID }
 
-// ClusterID is the cluster that the data directory belongs to.
+// ClusterID returns the data directory's cluster ID.
 func (h *Host) ClusterID() string { return h.identity.ClusterID }
 
-// Joined reports whether this directory was made as a part of a cluster that existed: its
-// groups are opened with GroupConfig.Join.
+// Joined reports whether the directory was created to join an existing cluster. If so, open its
+// groups with GroupConfig.Join.
 func (h *Host) Joined() bool { return h.identity.Joined }
 
-// Close closes the groups that are still open, newest first, and releases the
-// directory (R7).
+// Close closes open groups in descending ID order and releases the directory (R7).
 func (h *Host) Close() error {
 	h.mu.Lock()
 	if h.closed {
@@ -307,7 +304,7 @@ func (h *Host) reserve(m *member) error {
 	return nil
 }
 
-// register replaces the reservation by the whole member.
+// register replaces a reservation with the opened group.
 func (h *Host) register(m *member) {
 	h.mu.Lock()
 	h.groups[m.cfg.ID] = m
@@ -335,7 +332,7 @@ func (h *Host) members() []*member {
 	return out
 }
 
-// writeMarks lets the synced marks follow the logs.
+// writeMarks periodically flushes the synced marks.
 func (h *Host) writeMarks() {
 	defer h.loops.Done()
 	tick := time.NewTicker(h.cfg.MarkInterval)

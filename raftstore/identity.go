@@ -14,21 +14,21 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// identity says who a data directory is. The node id is drawn once and is the raft
-// server id: a wiped disk draws a new one, because the same id without its votes
-// could vote twice.
+// identity identifies a data directory. The node ID is the raft server ID. A wiped disk gets a new
+// one, because an ID without its votes could vote twice.
 type identity struct {
 	Format    int    `json:"format"`
 	NodeID    string `json:"node_id"`
 	ClusterID string `json:"cluster_id"`
-	// Joined: it was made as a part of a cluster that existed, and begins no group by itself.
+	// Joined means that the node joined an existing cluster and never bootstraps a group.
 	Joined bool   `json:"joined,omitempty"`
-	Sum    uint32 `json:"crc32c"` // of the ids, and of joined
+	Sum    uint32 `json:"crc32c"` // covers the IDs and Joined
 }
 
 const (
 	identityFile = "IDENTITY"
-	// identityFormat is 2 where Joined is set: what does not know it would begin groups anew.
+	// identityFormat is 2 only if Joined is set, which older binaries would ignore and bootstrap
+	// anew.
 	identityFormat   = 2
 	identityBytesMax = 4 << 10
 )
@@ -67,7 +67,7 @@ func openIdentity(fs vfs.FS, cfg Config) (identity, error) {
 	return id, nil
 }
 
-// IsNew reports whether Open would make a new directory of dir. It changes nothing.
+// IsNew reports whether Open would initialize dir. It modifies nothing.
 func IsNew(fs vfs.FS, dir string) (bool, error) {
 	path := fs.PathJoin(dir, identityFile)
 	if _, err := fs.Stat(path); !oserror.IsNotExist(err) {
@@ -76,8 +76,8 @@ func IsNew(fs vfs.FS, dir string) (bool, error) {
 	return refuseWithoutIdentity(fs, dir, path) == nil, nil
 }
 
-// refuseWithoutIdentity: under a new id a node is no voter of the groups that are there,
-// and waits for a leader that never comes.
+// refuseWithoutIdentity rejects a directory with data but no identity. Under a new ID the node
+// would not be a voter, and would wait for a leader forever.
 func refuseWithoutIdentity(fs vfs.FS, dir, path string) error {
 	for _, name := range []string{"log", snapshotsDir} {
 		there, err := fs.List(fs.PathJoin(dir, name))
@@ -114,7 +114,7 @@ func createIdentity(fs vfs.FS, cfg Config, path string) (identity, error) {
 	return id, nil
 }
 
-// draw fills in the ids that nobody has given.
+// draw generates missing IDs and sets the checksum.
 func (id *identity) draw(name string) {
 	if id.NodeID == "" {
 		id.NodeID = cmp.Or(name, "n") + "-" + randomHex()
@@ -125,9 +125,9 @@ func (id *identity) draw(name string) {
 	id.Sum = id.sum()
 }
 
-// randomHex is 80 bits: no two nodes draw the same.
+// randomHex returns 80 random bits, enough to be unique.
 func randomHex() string {
 	var b [10]byte
-	rand.Read(b[:]) // never fails: crypto/rand ends the process instead
+	rand.Read(b[:]) // never returns an error
 	return hex.EncodeToString(b[:])
 }

@@ -12,13 +12,11 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// A follower that is behind its leader's log gets a snapshot. It is written to disk and
-// verified beside raft's main loop, which goes on hearing the leader. Then, in the turn of
-// this request, raft loads it.
+// A follower too far behind receives a snapshot. It is stored and verified outside raft's main
+// loop, which keeps handling heartbeats, and only then passed to raft.
 //
-// raft itself takes any snapshot of its leader, also one that comes late: it would delete
-// the log behind it, with entries that this node has acknowledged. So it gets only what it
-// needs: see judgeInstall.
+// raft would install even a stale snapshot and delete acknowledged entries after it, so
+// judgeInstall filters requests first.
 
 // install implements peerGroup.
 func (g *Group[R]) install(ctx context.Context, from string, f network.Frame, body io.Reader) network.Frame {
@@ -52,13 +50,12 @@ func (g *Group[R]) takeSnapshot(ctx context.Context, from string, f network.Fram
 		return nil, err
 	}
 	a, err := g.loadReceived(ctx, q, r)
-	return a, errors.Join(err, r.Cancel()) // of a file that raft has taken nothing is left to remove
+	return a, errors.Join(err, r.Cancel()) // a no-op if raft installed the file
 }
 
-// judgeInstall answers an install that raft must not see: from a leader of an earlier term,
-// or with what this node's log has already. Entries behind the snapshot stay then, as
-// figure 13 of the Raft paper wants it. One of a later term has to wait until a
-// heartbeat has told raft of the term.
+// judgeInstall responds to an install that raft must not see: one from an earlier term, or one the
+// log already covers (figure 13 of the Raft paper). An install from a later term fails until a
+// heartbeat advances the term. It returns nil, nil to proceed.
 func (g *Group[R]) judgeInstall(q *raft.InstallSnapshotRequest) (*raft.InstallSnapshotResponse, error) {
 	term := g.raft.CurrentTerm()
 	if q.Term < term {
@@ -78,8 +75,8 @@ func (g *Group[R]) judgeInstall(q *raft.InstallSnapshotRequest) (*raft.InstallSn
 	return nil, nil
 }
 
-// loadReceived has raft load the snapshot. No snapshot of our own is made meanwhile: it
-// would end before this one, and become the newest.
+// loadReceived passes the snapshot to raft. It blocks local snapshots, which would have a lower
+// index yet become the newest.
 func (g *Group[R]) loadReceived(ctx context.Context, q *raft.InstallSnapshotRequest, r *receivedSnapshot) (*raft.InstallSnapshotResponse, error) {
 	if r.header.Index != q.LastLogIndex || r.header.Term != q.LastLogTerm {
 		return nil, fmt.Errorf("%w: snapshot at %d, expected %d", ErrCorrupt, r.header.Index, q.LastLogIndex)
@@ -110,8 +107,8 @@ func (g *Group[R]) loadReceived(ctx context.Context, q *raft.InstallSnapshotRequ
 	}
 	g.met.installs.Inc()
 	if last >= q.LastLogIndex {
-		// raft keeps the end of the old log in its memory, and would ask for the same
-		// snapshot for ever (raft #697). What is on disk is right.
+		// raft caches the old log's last entry and would request this snapshot forever (raft #697).
+		// The disk state is correct.
 		g.host.failStop.fail("group %d: a snapshot has replaced the log %d..%d of another leader: %s", g.cfg.ID, q.LastLogIndex, last, StartAgain)
 	}
 	g.host.cfg.Logger.Info("loaded a snapshot from the leader", "group", g.cfg.Name, "index", q.LastLogIndex, "seconds", time.Since(start).Seconds())

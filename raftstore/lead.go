@@ -6,10 +6,11 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Lead waits until this node leads the group and has applied an entry of its term. The context
-// that it returns ends with that, with ctx, or when the group is closed. Another node may lead a
-// moment before this one learns of it, so whoever works by it has to bear that two do: LedTerm and
-// Term tell whose work is over.
+// Lead waits until this node is a ready leader. The returned context is canceled when leadership is
+// lost, ctx is done or the group closes.
+//
+// A new leader may start before the old one notices, so callers must tolerate overlap. Compare
+// LedTerm with Term to detect stale work.
 func (g *Group[R]) Lead(ctx context.Context) (context.Context, context.CancelFunc, error) {
 	for {
 		if err := g.WaitReady(ctx); err != nil {
@@ -19,7 +20,7 @@ func (g *Group[R]) Lead(ctx context.Context) (context.Context, context.CancelFun
 		if !leads {
 			continue
 		}
-		if !g.leads(term) { // raft has told of an election, and there was another one since
+		if !g.leads(term) { // the notification is from an earlier election
 			select {
 			case <-lost:
 			case <-ctx.Done():
@@ -42,23 +43,23 @@ func (g *Group[R]) Lead(ctx context.Context) (context.Context, context.CancelFun
 	}
 }
 
-// leads reports that this node is the leader of a term. raft follows before it knows of a new term.
+// leads reports whether this node leads in term. raft steps down before it advances its term.
 func (g *Group[R]) leads(term uint64) bool {
 	return g.raft.CurrentTerm() == term && g.raft.State() == raft.Leader && g.raft.CurrentTerm() == term
 }
 
 type ledTerm struct{}
 
-// LedTerm is the term in which a node leads by a context of Lead; 0 for any other context.
+// LedTerm returns the term of a context returned by Lead, or 0 for other contexts.
 func LedTerm(ctx context.Context) uint64 {
 	term, _ := ctx.Value(ledTerm{}).(uint64)
 	return term
 }
 
-// Term is the newest term that this node has heard of. It has applied no entry of a later one.
+// Term returns this node's current term. No applied entry has a later one.
 func (g *Group[R]) Term() uint64 { return g.raft.CurrentTerm() }
 
-// until returns what is closed when the readiness of now ends, and its term.
+// until returns a channel that is closed when the current readiness is lost, and its term.
 func (r *readiness) until() (lost <-chan struct{}, term uint64, open bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

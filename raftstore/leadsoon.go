@@ -7,12 +7,11 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// leadSoon lets a group whose nodes all start at once, as after a loss of power, have a leader as
-// soon as more than half of its voters are up. By raft's timers that takes one to three election
-// timeouts, and as much again for each group that a start waits for.
+// leadSoon speeds up the first election when all nodes start together, as after a power loss.
+// raft's timers would take one to three election timeouts per group.
 //
-// All that it does is to end raft's wait for a leader early. raft then asks the others whether they
-// have one, as it does after every such wait: a node that starts beside a leader disturbs nobody.
+// It only cuts raft's wait short once a majority is up. The usual pre-vote follows, so an existing
+// leader is not disturbed.
 func (g *Group[R]) leadSoon() {
 	others, self := g.reads.view.others()
 	if !self || len(others) == 0 || !g.host.peers.begin() {
@@ -20,10 +19,11 @@ func (g *Group[R]) leadSoon() {
 	}
 	go func() {
 		defer g.host.peers.requests.Done()
-		ctx, cancel := context.WithTimeout(g.asks.ctx, 2*g.host.cfg.HeartbeatTimeout) // then raft has looked itself
+		// raft's own timer has fired by then
+		ctx, cancel := context.WithTimeout(g.asks.ctx, 2*g.host.cfg.HeartbeatTimeout)
 		defer cancel()
 		turn := g.awaitVoters(ctx, others)
-		// Each waits its turn: two at once could both fail, and so can one whose log is short.
+		// Stagger candidates: simultaneous ones could both fail, as can one with a short log.
 		if turn < 0 || !sleep(ctx.Done(), time.Duration(turn)*takeOverStep) || g.Leader() != "" {
 			return
 		}
@@ -31,8 +31,8 @@ func (g *Group[R]) leadSoon() {
 	}()
 }
 
-// awaitVoters waits until the group is open on more than half of its voters, and returns this node's
-// place among all of them; -1 when ctx has ended.
+// awaitVoters waits until a majority of voters have opened the group. It returns this node's
+// election rank, or -1 if ctx is done.
 func (g *Group[R]) awaitVoters(ctx context.Context, others []raft.ServerID) int {
 	open := make(chan struct{}, len(others))
 	for _, o := range others {

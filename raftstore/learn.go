@@ -6,16 +6,14 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// learner makes a follower know at once what its leader has committed. raft tells it with the
-// next entries, or after CommitTimeout to twice that: up to 50 ms in which whoever waits for the
-// answer to a command, or for a read index, would wait for nothing.
+// learner advances a follower's commit index early. raft sends it only with the next entries or
+// after up to twice CommitTimeout, which would add 50 ms to forwarded commands and reads.
 //
-// What the leader says in other answers becomes what raft understands: a request to append
-// nothing behind an entry, with a commit index. It says nothing that the leader of the term would
-// not say itself.
+// It turns commit indexes from other leader responses into empty AppendEntries requests that the
+// leader could have sent itself.
 type learner struct {
-	wake chan struct{} // one token: something new was told
-	// behind reports an entry that is in this node's log, and not known to be committed.
+	wake chan struct{} // signals a new commit index
+	// behind reports whether an entry is in the local log but not known to be committed.
 	behind func(index uint64) bool
 
 	mu     sync.Mutex // guards the fields below
@@ -24,7 +22,7 @@ type learner struct {
 	index  uint64
 }
 
-// told is called with an entry that the leader of a term has committed in that term.
+// told records an entry that the leader committed in its own term.
 func (l *learner) told(leader string, term, index uint64) {
 	l.mu.Lock()
 	newer := term > l.term || term == l.term && index > l.index
@@ -41,7 +39,7 @@ func (l *learner) told(leader string, term, index uint64) {
 	}
 }
 
-// request is what raft has to hear; nil where it would learn nothing.
+// request returns the request to give raft, or nil if it would have no effect.
 func (l *learner) request() *raft.AppendEntriesRequest {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -54,8 +52,7 @@ func (l *learner) request() *raft.AppendEntriesRequest {
 	}
 }
 
-// raise adds to a request of the leader what has been committed since it was sent: its entries
-// may be those that somebody here waits for.
+// raise updates a leader's request with commits observed since it was sent.
 func (l *learner) raise(q *raft.AppendEntriesRequest) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

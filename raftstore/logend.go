@@ -16,27 +16,27 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// Before Pebble opens the log, which removes what it cannot read, the newest file is
-// read to its end. Behind the last whole record there is
+// Pebble discards an unreadable WAL tail, so the newest file is scanned first. What follows the
+// last intact record is one of:
 //
-//	nothing         the process was killed, or stopped
-//	torn            a power cut: not synced, and nobody had an answer
-//	lost            something behind it, or the synced mark, says that it was synced
+//	nothing  the process was stopped or killed
+//	torn     power loss before the sync; never acknowledged
+//	lost     a later record or the synced mark shows that it was synced
 //
-// and a lost one is refused (R1, R12). Pebble itself refuses older files that do not end
-// in order, and damage that its own offsets prove.
+// A lost tail is rejected (R1, R12). Pebble itself rejects damage in older files and damage that
+// its own offsets reveal.
 
-// logEnd is how the newest log file ends.
+// logEnd describes the tail of the newest WAL file.
 type logEnd struct {
 	path       string
 	file       uint64            // its number
-	whole      int64             // bytes up to the end of the last whole record
-	next       uint64            // sequence behind that record; 0 when there is none
-	stamp      int64             // replicated time of the last whole entry, unix ms
-	before     int64             // that of what lies before the file, where it has no whole entry
+	whole      int64             // end offset of the last intact record
+	next       uint64            // sequence number after that record; 0 if none
+	stamp      int64             // replicated time of the last intact entry, Unix ms
+	before     int64             // time of earlier data, if the file has no intact entry
 	bySnapshot bool              // before is the time of a snapshot
-	last       map[uint32]uint64 // newest entry of each group that has one in the file
-	torn       int64             // bytes behind whole, up to the end of what once was a record
+	last       map[uint32]uint64 // last index in the file, by group
+	torn       int64             // length of the damaged tail
 	lost       bool
 }
 
@@ -72,14 +72,13 @@ func readLogEnd(fsys vfs.FS, dir string) (*logEnd, error) {
 	return e, e.readRest(fsys)
 }
 
-// take notes what a whole record holds.
 func (e *logEnd) take(b []byte) {
 	h, _ := batchrepr.ReadHeader(b) // the reader has checked that there is one
 	e.next = uint64(h.SeqNum) + uint64(h.Count)
 	for r := batchrepr.Read(b); ; {
 		kind, key, v, ok, err := r.Next()
 		if !ok || err != nil {
-			return // Pebble will say the same with its own words
+			return // Pebble will report the error
 		}
 		if kind != pebble.InternalKeyKindSet || len(key) != keySize || key[4] != kindLog {
 			continue
@@ -89,7 +88,7 @@ func (e *logEnd) take(b []byte) {
 	}
 }
 
-// readRest looks for sound records of this file behind the last whole one.
+// readRest scans for valid chunks after the last intact record.
 func (e *logEnd) readRest(fsys vfs.FS) error {
 	f, err := fsys.Open(e.path)
 	if err != nil {
@@ -131,31 +130,31 @@ func (e *logEnd) readRest(fsys vfs.FS) error {
 	}
 }
 
-// A record of Pebble's log lies in chunks, each inside of a block of 32 KiB:
+// Pebble splits WAL records into chunks within 32 KiB blocks:
 //
-//	crc u32 | size u16 | type u8 | number of the file u32 | synced offset u64 | data
+//	crc u32 | size u16 | type u8 | file number u32 | synced offset u64 | data
 //
-// The crc covers everything behind the size. The file that a new directory begins with
-// has other types, and no synced offset.
+// The CRC covers everything after the size. A new directory's first file uses other types, without
+// the synced offset.
 const (
 	blockBytes    = 32 << 10
 	chunkNumberAt = 7
 	chunkHeader   = 11
 	chunkOffset   = 8
-	chunkTypes    = 5 // the first of each four: whole, first, middle, last
+	chunkTypes    = 5 // first of four types: full, first, middle, last
 	chunkTypesNew = 9
 	chunkTypesEnd = 13
 )
 
-// chunk is what may be one, at some place of a file.
+// chunk is a candidate WAL chunk.
 type chunk struct {
-	ours  bool // it says so of itself
-	sound bool // and its crc too
+	ours  bool // the header matches this file
+	sound bool // the CRC matches too
 	end   int
-	data  []byte // of the beginning of a record
+	data  []byte // set only for a record's first chunk
 }
 
-// chunkAt reads b, which begins behind the last whole record.
+// chunkAt parses a chunk in b, which starts after the last intact record.
 func (e *logEnd) chunkAt(b []byte, at int) (c chunk) {
 	if at < 0 || at+chunkHeader > len(b) {
 		return c
@@ -186,9 +185,9 @@ func chunkSum(b []byte) uint32 {
 	return (c>>15 | c<<17) + 0xa282ead8
 }
 
-// firstNote returns the note at the beginning of a record, of which there may be a part.
+// firstNote returns the sync note at the start of a possibly partial record.
 func firstNote(b []byte) (syncNote, bool) {
-	const at = batchrepr.HeaderLen + 2 // behind a kind and a length
+	const at = batchrepr.HeaderLen + 2 // after the kind and length
 	if len(b) < at+noteBytes || b[at-2] != byte(pebble.InternalKeyKindLogData) || b[at-1] != noteBytes {
 		return syncNote{}, false
 	}

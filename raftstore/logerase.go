@@ -13,20 +13,18 @@ import (
 	"github.com/cockroachdb/pebble/v2/wal"
 )
 
-// What was removed from the logs is still in Pebble's files. Where little is written it stays there for weeks:
+// Truncated entries can linger for weeks on an idle node: in up to three recycled WAL files, and in
+// tables awaiting compaction. EraseLog purges both.
 //
-//	log files     Pebble keeps up to three that it needs no more, and writes over them from the front
-//	tables        they are written anew when there are enough of them
-//
-// EraseLog ends both. At other times old files are written over, since that is quicker: on ext4 a write and its sync took
-// 0.21 ms, and 0.29 ms in a new file.
+// WAL recycling otherwise stays enabled because it is faster: on ext4 a synced write took 0.21 ms,
+// against 0.29 ms in a new file.
 
 // logFiles is the file system of the log's Pebble.
 type logFiles struct {
 	vfs.FS
-	afresh atomic.Bool // no old file is written over: it is removed
+	afresh atomic.Bool // delete old WAL files instead of recycling them
 
-	filled atomic.Int64        // bytes of entries since Pebble began its newest memtable; see logpace.go
+	filled atomic.Int64        // entry bytes in the current memtable; see logpace.go
 	rest   func(time.Duration) // time.Sleep
 }
 
@@ -45,26 +43,25 @@ func (l *logFiles) ReuseForWrite(old, name string, c vfs.DiskWriteCategory) (vfs
 func (l *logFiles) Unwrap() vfs.FS { return l.FS }
 
 const (
-	// noGroup is no group's id (R4).
+	// noGroup is an ID that no group uses (R4).
 	noGroup = 1<<32 - 1
-	// logTurnsMax is more than Pebble keeps old files: one beyond logMemTables.
-	logTurnsMax = logMemTables + 4
-	// logEraseLook is how often EraseLog looks whether Pebble has removed a file.
+	// logTurnsMax exceeds the logMemTables+1 files that Pebble recycles.
+	logTurnsMax  = logMemTables + 4
 	logEraseLook = 20 * time.Millisecond
 )
 
-// EraseLog returns when no file of the log holds what was removed from it before, of any group.
+// EraseLog purges previously truncated entries of all groups from the log's files.
 func (h *Host) EraseLog(ctx context.Context) error {
 	h.erasing.Lock()
 	defer h.erasing.Unlock()
 	h.logFiles.afresh.Store(true)
 	defer h.logFiles.afresh.Store(false)
 	newest := h.notes.file.Load()
-	// Pebble takes its old files in turn: each new one takes the oldest away.
+	// Each rotation removes the oldest recycled file.
 	for range logTurnsMax {
 		left, err := h.logsUpTo(newest)
 		if len(left) == 0 || err != nil {
-			break // err comes again
+			break // the error recurs below
 		}
 		if err := h.turnLog(); err != nil {
 			return err
@@ -91,9 +88,10 @@ func (h *Host) EraseLog(ctx context.Context) error {
 	}
 }
 
-// turnLog lets Pebble begin a new file, and write what it has in memory to a table.
+// turnLog flushes the memtable and starts a new WAL file.
 func (h *Host) turnLog() error {
-	if err := h.db.Delete(makeKey(noGroup, 0, 0), pebble.NoSync); err != nil { // so that there is something
+	// make the memtable non-empty
+	if err := h.db.Delete(makeKey(noGroup, 0, 0), pebble.NoSync); err != nil {
 		return err
 	}
 	return h.db.Flush()

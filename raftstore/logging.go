@@ -12,13 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/loglimit"
 )
 
-// raftLog forwards raft's log lines to slog, warnings and worse: at lower levels
-// raft writes a line for every election step of every group. Of lines that repeat themselves it
-// lets the first pass, and one now and then: while a node is down raft tells it ten times a second.
+// raftLog forwards raft's warnings and errors to slog; lower levels log every election step. It
+// rate-limits repeats, since raft reports a down peer ten times a second.
 type raftLog struct {
 	log      *slog.Logger
 	repeated *loglimit.Lines
-	gaveUp   func() // see backoff; it is called on raft's main goroutine
+	gaveUp   func() // called on raft's main goroutine; see backoff
 }
 
 func newRaftLogger(log *slog.Logger, gaveUp func()) hclog.Logger {
@@ -27,16 +26,14 @@ func newRaftLogger(log *slog.Logger, gaveUp func()) hclog.Logger {
 	return l
 }
 
-// electionMessage is what raft warns about whenever a node stands for election. A
-// lone voter does so at every ordinary start.
+// electionMessage is logged for every election, including a single voter's normal startup.
 const electionMessage = "heartbeat timeout reached, starting election"
 
-// snapshotMessage is what raft says of every snapshot that came to nothing, also of one that a stop has ended. Who asked for it
-// gets the error, and says it where it matters.
+// snapshotMessage is logged for every failed snapshot, even at shutdown. The requester receives and
+// reports the error.
 const snapshotMessage = "failed to take snapshot"
 
-// What raft warns about when others did not answer in time. There is no other way to learn it: see
-// TestPatienceGrowsWhileOthersDoNotAnswer.
+// These messages are raft's only signal of a quorum timeout. See backoff_test.go.
 const (
 	noVotesMessage  = "Election timeout reached, restarting election"
 	noQuorumMessage = "failed to contact quorum of nodes, stepping down"
@@ -68,9 +65,8 @@ func (r raftLog) Accept(_ string, level hclog.Level, msg string, args ...any) {
 	r.log.Log(context.Background(), as, "raft: "+msg, args...)
 }
 
-// pebbleLog is Pebble's logger. After a failed WAL write Pebble calls Fatalf and
-// goes on to return nil for the commit: a logger that only logs would make it
-// acknowledge what is not on disk.
+// pebbleLog fail-stops on Fatalf. After a failed WAL write Pebble calls Fatalf and then reports the
+// commit as successful.
 type pebbleLog struct{ failStop *failStop }
 
 func (p pebbleLog) Infof(string, ...any) {}

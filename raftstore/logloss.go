@@ -13,11 +13,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// damagedDir keeps what was cut off a log file.
+// damagedDir holds copies of damaged WAL files.
 const damagedDir = "damaged"
 
-// checkLog decides whether Pebble may open the log. Until it returns nil nothing on the
-// disk has changed, but where the caller has accepted the loss.
+// checkLog checks that Pebble can open the log without losing data. It modifies the disk only if
+// the caller accepts a loss.
 func (h *Host) checkLog(dir string) error {
 	fs := h.cfg.FS
 	if err := checkManifest(fs, dir); err != nil {
@@ -49,13 +49,13 @@ func (h *Host) checkLog(dir string) error {
 	return nil
 }
 
-// askMarks finds a loss at the very end, of which nothing in the log can tell. Where
-// nothing is torn the disk was rolled back, which the groups refuse in their own words.
+// askMarks uses the synced marks to detect loss of the final records. Loss without a torn tail is a
+// rollback, which each group reports itself.
 func (h *Host) askMarks(e *logEnd) error {
 	if e.torn == 0 {
 		return nil
 	}
-	for group, last := range e.last { // order: a loss in any of them is one
+	for group, last := range e.last { // order: a loss in any group counts
 		f, exists, err := openSyncedMark(h.cfg.FS, h.markPath(group), group)
 		if err != nil {
 			return err
@@ -71,8 +71,8 @@ func (h *Host) markPath(group uint32) string {
 	return h.cfg.FS.PathJoin(h.cfg.Dir, marksDir, fmt.Sprintf("%08x", group))
 }
 
-// acceptLoss asks the caller, once, before anything is given up. Everything until then is
-// whole; snapshots of after ahead are put aside, unless that is 0.
+// acceptLoss consults Config.AcceptLoss once, before anything is discarded. Data is intact up to
+// until. Snapshots later than ahead are quarantined, unless it is 0.
 func (h *Host) acceptLoss(until, ahead int64) (ok bool, err error) {
 	if h.cfg.AcceptLoss == nil || h.cfg.Network != nil || h.lossAccepted {
 		return h.lossAccepted, nil
@@ -84,7 +84,7 @@ func (h *Host) acceptLoss(until, ahead int64) (ok bool, err error) {
 	return true, nil
 }
 
-// cutLog lets the log end where it is whole. The damaged file is kept.
+// cutLog truncates the WAL after its last intact record, keeping a copy of the original.
 func (h *Host) cutLog(e *logEnd) error {
 	fs := h.cfg.FS
 	b, err := durable.ReadFile(fs, e.path)
@@ -107,15 +107,15 @@ func (h *Host) cutLog(e *logEnd) error {
 	return nil
 }
 
-// checkManifest refuses a manifest with a hole: Pebble v2.1.7 takes it for its end, goes
-// back to the tables of then, and removes the newer ones (pebble #4560).
+// checkManifest rejects a manifest with a hole, which Pebble v2.1.7 would treat as EOF and then
+// delete newer tables (pebble #4560).
 func checkManifest(fsys vfs.FS, dir string) error {
 	if _, err := fsys.Stat(dir); err != nil {
-		return nil // there is no log yet, or Pebble says what is wrong
+		return nil // no log yet, or Pebble will report the error
 	}
 	desc, err := pebble.Peek(dir, fsys)
 	if err != nil || !desc.Exists {
-		return nil // the same
+		return nil // likewise
 	}
 	path := desc.ManifestFilename
 	b, err := durable.ReadFile(fsys, path)
@@ -141,8 +141,8 @@ func checkManifest(fsys vfs.FS, dir string) error {
 	return nil
 }
 
-// soundEdit reports that a record begins or goes on at a place of a manifest, which has
-// chunks without a number: crc u32 | size u16 | type u8, from 1 to 4 | data.
+// soundEdit reports whether a valid manifest chunk starts at an offset: crc u32 | size u16 | type
+// u8 (1 to 4) | data.
 func soundEdit(b []byte, at int) bool {
 	const header, types = 7, 4
 	if at+header > len(b) {

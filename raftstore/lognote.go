@@ -8,35 +8,33 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// Every synced write says in front what was synced before it. A power cut may leave any
-// part of what was not synced, in any order: a hole in the log with sound records behind
-// it means nothing by itself. But where one of them says that the hole was synced, the
-// disk has lost what was acknowledged. See logend.go for who reads the notes.
+// Every synced write starts with a note of what was synced before it. Power loss can persist
+// unsynced data in any order, so a hole followed by valid records proves data loss only if one of
+// their notes covers it. logend.go reads the notes.
 //
-// Pebble's own records have an offset for that purpose, which in v2.1.7 falls behind by
-// a part of every block, so that damage in the newest tenth of a file was taken for a
-// power cut.
+// Pebble's own synced offset lags further with each block in v2.1.7, so it mistakes damage in the
+// last tenth of a file for a torn write.
 //
-// A note is a record of the log that reaches no table:
+// A note is a WAL-only record:
 //
-//	mark u8 | number of the log file u64 | sequence behind the newest synced record u64
+//	mark u8 | WAL file number u64 | sequence number after the last synced record u64
 const (
 	noteMark  = 0x53
 	noteBytes = 1 + 8 + 8
 )
 
-// syncNote says: of this file, everything before the sequence was synced.
+// syncNote records that everything in file before sequence number next was synced.
 type syncNote struct{ file, next uint64 }
 
 // syncNotes belongs to the host: all groups write to one log.
 type syncNotes struct {
-	file atomic.Uint64 // that Pebble has begun last
+	file atomic.Uint64 // current WAL file number
 
-	mu    sync.Mutex // guards newest
+	mu    sync.Mutex // guards known
 	known syncNote
 }
 
-// begin puts the note into an empty batch. The caller hands the returned file to synced.
+// begin adds the note to an empty batch. Pass the returned file number to synced.
 func (n *syncNotes) begin(b *pebble.Batch) (file uint64, err error) {
 	n.mu.Lock()
 	known := n.known
@@ -45,8 +43,8 @@ func (n *syncNotes) begin(b *pebble.Batch) (file uint64, err error) {
 	note[0] = noteMark
 	binary.LittleEndian.PutUint64(note[1:], known.file)
 	binary.LittleEndian.PutUint64(note[9:], known.next)
-	// Read before the commit: the batch lies in this file or in a later one, and a note
-	// that says too little is harmless.
+	// Read before committing. The batch may land in a later file, but an understated note is
+	// harmless.
 	return n.file.Load(), b.LogData(note[:], nil)
 }
 

@@ -8,13 +8,12 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Pebble writes a table in one go, and Go takes a P from a goroutine only after 10 ms. In a process with one P an entry
-// would wait for so long at each hand-over. So there the writer of a table rests after each piece. To yield would not do: Go looks
-// at the network only when no goroutine can run.
+// Pebble writes a table without blocking, and Go preempts only after 10 ms. With GOMAXPROCS=1 that
+// would delay every goroutine handoff, so the table writer sleeps after each chunk. Yielding is not
+// enough, because Go polls the network only when idle.
 //
-// It does not rest once the log has filled half of the next memtable: if that is full before the table is written, all entries wait.
-//
-// With more Ps the rests gain nothing (BenchmarkLongLog).
+// Pacing stops once the next memtable is half full, to avoid a write stall. With more Ps it gains
+// nothing (BenchmarkLongLog).
 const (
 	tablePieceBytes = 128 << 10
 	tableRest       = 500 * time.Microsecond
@@ -33,7 +32,7 @@ func (l *logFiles) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error
 type pacedTable struct {
 	vfs.File
 	log   *logFiles
-	piece int // bytes since the last rest
+	piece int // bytes since the last sleep
 }
 
 func (t *pacedTable) Write(p []byte) (int, error) {

@@ -14,16 +14,14 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// logStore is the raft.LogStore of one group on the host's Pebble.
+// logStore implements raft.LogStore for one group.
 //
-// StoreLogs, StoreLog and DeleteRange are called by raft's main goroutine alone;
-// truncatePrefix by the goroutine that made a snapshot; the readers by anybody.
-// All writes are durable on return, except the removal of a prefix, which is
-// harmless when a crash undoes it.
+// Only raft's main goroutine calls StoreLogs, StoreLog and DeleteRange; the snapshotting goroutine
+// calls truncatePrefix; any goroutine may read. Writes are durable on return, except prefix
+// truncation, which a crash can safely undo.
 //
-// The log is strictly contiguous. A gap, an overwrite, a write error or bytes
-// that do not verify end the process (R6, R14): the state on disk is then decided
-// by the next start-up and not by a guess here.
+// The log is contiguous. A gap, overwrite, write error or corruption is fatal (R6, R14), leaving
+// recovery to the next startup.
 type logStore struct {
 	group    uint32
 	db       *pebble.DB
@@ -35,14 +33,13 @@ type logStore struct {
 	notes    *syncNotes
 	files    *logFiles
 
-	// boundary is the term of the entry that the newest snapshot ends with. The log begins
-	// behind it where a snapshot was loaded, and raft asks for the term when it compares
-	// logs: without it a conflict right there would never end. Nil where there are no
-	// other nodes.
+	// boundary returns the term of the newest snapshot's last entry, which is absent from the log
+	// after an install. Without it, raft could never resolve a conflict at that index. It is nil if
+	// standalone.
 	boundary func(index uint64) (term uint64, ok bool)
 
-	// running is set when raft has started. Before, an error goes to OpenGroup's
-	// caller; after, it ends the process.
+	// running is set once raft has started. Read errors are returned before that, and fatal
+	// afterward.
 	running atomic.Bool
 
 	mu          sync.RWMutex // guards the fields below
@@ -50,12 +47,10 @@ type logStore struct {
 	recent      [recentMax]raft.Log
 }
 
-// recentMax entries stay in memory, so that whoever replicates or applies the
-// newest ones does not read the disk. With entries of at most 256 KiB this is
-// 16 MiB a group.
+// recentMax is the number of entries cached for replication and apply: 16 MiB per group at 256 KiB
+// each.
 const recentMax = 64
 
-// logValueHeader is the size of a log value in front of its data.
 const logValueHeader = 8 + 1 + 8 + 4
 
 var (
@@ -63,8 +58,8 @@ var (
 	_ raft.MonotonicLogStore = (*logStore)(nil)
 )
 
-// openLogStore finds the ends of the group's log and verifies every entry in
-// between, so that what is corrupt is refused with its name before raft starts.
+// openLogStore finds the log's bounds and verifies every entry, so that corruption is reported
+// before raft starts.
 func openLogStore(s *logStore) error {
 	lower, upper := logBounds(s.group)
 	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: lower, UpperBound: upper})
@@ -83,7 +78,7 @@ func openLogStore(s *logStore) error {
 	return nil
 }
 
-// admit verifies the entry at the iterator and lets the log end with it.
+// admit verifies the iterator's entry and extends the log's bounds to it.
 func (s *logStore) admit(it *pebble.Iterator) error {
 	index := indexOf(it.Key())
 	if s.first == 0 {
@@ -185,7 +180,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	return nil
 }
 
-// newBatch begins a batch for commit, which gets the file too.
+// newBatch returns a batch and the WAL file number to pass to commit.
 func (s *logStore) newBatch() (b *pebble.Batch, file uint64) {
 	b = s.db.NewBatch()
 	file, err := s.notes.begin(b)
@@ -195,14 +190,13 @@ func (s *logStore) newBatch() (b *pebble.Batch, file uint64) {
 	return b, file
 }
 
-// commit makes the batch durable or ends the process.
+// commit syncs the batch or fail-stops.
 func (s *logStore) commit(b *pebble.Batch, file uint64, what string) {
 	s.files.filled.Add(int64(b.Len()))
 	s.watch.begin()
 	err := b.Commit(pebble.Sync)
 	s.watch.end()
-	// Pebble reports a failed WAL through its logger's Fatalf and then returns
-	// nil; where that did not end the process, failed tells.
+	// Pebble returns nil after reporting a WAL failure through Fatalf, so check the fail-stop too.
 	if err != nil || s.failStop.failed.Load() {
 		s.failStop.halt("group %d: %s log: %v", s.group, what, err)
 	}
@@ -212,12 +206,12 @@ func (s *logStore) commit(b *pebble.Batch, file uint64, what string) {
 	}
 }
 
-// mustFollow ends the process unless logs continue the log by one.
+// mustFollow fail-stops unless logs extend the log contiguously.
 func (s *logStore) mustFollow(logs []*raft.Log) {
 	s.mu.RLock()
 	last := s.last
 	s.mu.RUnlock()
-	if last == 0 { // an empty log goes on where the newest snapshot ends
+	if last == 0 { // an empty log resumes after the newest snapshot
 		last = s.prog.snapshot.Load()
 	}
 	for _, l := range logs {
@@ -263,7 +257,7 @@ func verifyLog(key, v []byte) error {
 	return nil
 }
 
-// decodeLog copies: v is Pebble's and is gone when its closer is closed.
+// decodeLog copies the data, because Pebble owns v.
 func decodeLog(key, v []byte, l *raft.Log) error {
 	if err := verifyLog(key, v); err != nil {
 		return err

@@ -5,13 +5,11 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// DeleteRange removes min..max. raft asks for two things: the suffix that
-// conflicts with a new leader's log, and, after an install, the whole log. The
-// prefix is ours alone (truncatePrefix; TrailingLogs keeps raft from it).
+// DeleteRange removes an inclusive range: a conflicting suffix or, after an install, the whole log.
+// TrailingLogs leaves prefix removal to truncatePrefix.
 //
-// It ends the process rather than remove an applied entry that no snapshot holds,
-// or the whole log without a durable snapshot to go on from (R10): a late
-// InstallSnapshot makes stock raft do just that.
+// It fail-stops rather than remove applied entries or the whole log without a covering snapshot
+// (R10), as stock raft would after a stale InstallSnapshot.
 func (s *logStore) DeleteRange(minIndex, maxIndex uint64) error {
 	first, _ := s.FirstIndex()
 	last, _ := s.LastIndex()
@@ -32,8 +30,8 @@ func (s *logStore) DeleteRange(minIndex, maxIndex uint64) error {
 	return nil
 }
 
-// deleteSuffix removes from..last, synced. The synced mark is lowered to mark first,
-// also synced: a crash in between must not leave a mark above a healthy disk.
+// deleteSuffix durably removes from..last. It lowers the synced mark first, so a crash cannot leave
+// the mark ahead of a healthy disk.
 func (s *logStore) deleteSuffix(from, mark uint64) {
 	s.mu.RLock()
 	first, last := s.first, s.last
@@ -85,8 +83,7 @@ func (s *logStore) truncatePrefix(index uint64) error {
 	return nil
 }
 
-// reset removes the whole log, synced, before raft starts; the snapshot at index is
-// what it goes on from.
+// reset durably removes the whole log before raft starts, to resume from the snapshot at index.
 func (s *logStore) reset(index uint64) error {
 	if err := s.mark.lowerSynced(index); err != nil {
 		return err

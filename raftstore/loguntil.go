@@ -12,11 +12,10 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Where the newest log file is damaged at its very beginning, nothing in it says up
-// to when everything is whole. The last entry before that file tells, or the
-// snapshots where they reach further.
+// If the newest WAL file is damaged from its start, the last intact time comes from earlier entries
+// or from the snapshots, whichever is later.
 
-// askBefore finds e.stamp in what was written before the newest log file.
+// askBefore sets e.before if the newest WAL file has no intact entry.
 func (h *Host) askBefore(dir string, e *logEnd) error {
 	if e.stamp != 0 {
 		return nil
@@ -41,8 +40,8 @@ func (w without) List(dir string) ([]string, error) {
 	return slices.DeleteFunc(names, func(n string) bool { return n == w.name }), err
 }
 
-// lastWithout is the replicated time of the last entry of all groups in a log without one
-// of its files, and changes nothing.
+// lastWithout returns the latest entry timestamp of any group, ignoring the named file. It is
+// read-only.
 func (h *Host) lastWithout(dir, name string) (stamp int64, err error) {
 	db, err := pebble.Open(dir, &pebble.Options{FS: without{h.cfg.FS, name}, ReadOnly: true, Logger: pebbleLog{h.failStop}})
 	if err != nil {
@@ -62,7 +61,7 @@ func (h *Host) lastWithout(dir, name string) (stamp int64, err error) {
 		}
 		found := stampOf(it.Value())
 		stamp = max(stamp, found)
-		if found == 0 { // an entry of raft's own
+		if found == 0 { // raft-internal entry
 			ok = it.Prev()
 			continue
 		}
@@ -99,7 +98,7 @@ func snapshotsReach(fs vfs.FS, dir string) (reach int64, err error) {
 	return reach, nil
 }
 
-// newestSnapshot is the greatest time of a group's snapshots that verify.
+// newestSnapshot returns the latest timestamp among a group's valid snapshots.
 func newestSnapshot(fs vfs.FS, dir string) (stamp int64, err error) {
 	names, err := fs.List(dir)
 	if err != nil {
@@ -118,7 +117,7 @@ func newestSnapshot(fs vfs.FS, dir string) (stamp int64, err error) {
 			return 0, cerr
 		}
 		if errors.Is(err, ErrCorrupt) {
-			continue // it is put aside when its group is opened
+			continue // quarantined when the group opens
 		}
 		if err != nil {
 			return 0, err
@@ -128,7 +127,7 @@ func newestSnapshot(fs vfs.FS, dir string) (stamp int64, err error) {
 	return stamp, nil
 }
 
-// until says up to when the log is whole.
+// until describes the time up to which the log is intact.
 func (e *logEnd) until() string {
 	at := max(e.stamp, e.before)
 	switch {

@@ -5,75 +5,64 @@ import (
 	"io"
 )
 
-// Entry is one committed log entry: the commands that one proposer packed
-// together, in the order in which they must take effect.
-//
-// The byte slices belong to the log. A Machine reads them during Apply and
-// copies what it keeps.
+// Entry is a committed batch of commands, in apply order. The log owns the byte slices, so a
+// Machine must copy any it retains after Apply.
 type Entry struct {
-	// Index is the position in the group's log. It grows, but not by one:
-	// configuration changes and no-ops take positions too.
+	// Index is the log position. Configuration changes and no-ops leave gaps.
 	Index uint64
 	// Term is the term of the leader that proposed the entry.
 	Term uint64
 	// Stamp is the leader's clock when it proposed, unix milliseconds. It may
 	// step back between leaders; the Machine keeps max(last, Stamp) (P9).
 	Stamp int64
-	// Back says that an operator sets replicated time back to Stamp, the one way in
-	// which it ever goes back. There are no commands.
+	// Back means that an operator rewound replicated time to Stamp, the only way it can decrease.
+	// The entry has no commands.
 	Back bool
-	// Version is the group's active version: the newest format and behaviour
-	// that every member understands. Behaviour inside Apply switches on it and
-	// never on what the running binary could do.
+	// Version is the group's active version, which every member supports. Apply must branch on it,
+	// never on the binary's version.
 	Version uint32
 	// Commands may be empty: a TermStart carries only time.
 	Commands [][]byte
 }
 
-// Machine is the state that one group replicates. R is the answer to one
-// command; a plain value, so that a batch of answers is one allocation.
+// Machine is a replicated state machine. R is the reply to one command; use a value type so that a
+// batch's replies take one allocation.
 //
-// Apply, Snapshot and Restore are called from one goroutine per group, never two
-// at once. Readers of the Machine run beside them; guarding those is the
-// Machine's own business.
+// Apply, Snapshot and Restore are never called concurrently. The Machine must synchronize its own
+// readers.
 type Machine[R any] interface {
-	// Apply executes the commands of one entry and writes the answer to
-	// Commands[i] into replies[i]. len(replies) == len(Commands), or replies is
-	// nil while old entries are replayed and nobody waits. It is deterministic:
-	// the same entries give the same state and the same replies everywhere (no
-	// clock, no chance, no disk). An error means that a committed command
-	// cannot be understood; the process stops (R6).
+	// Apply executes an entry and stores the reply to Commands[i] in replies[i]. replies has the
+	// same length as Commands, or is nil if no caller is waiting. Apply must be deterministic: no
+	// clock, randomness or I/O. An error means that a committed command is unreadable, and is fatal
+	// (R6).
 	Apply(e *Entry, replies []R) error
 
-	// Snapshot returns what the Machine holds now, for somebody to write later. It
-	// does no I/O and returns in well under a millisecond. At most one Snapshot is
-	// alive at a time.
+	// Snapshot captures the state for writing later. It must do no I/O and return in well under a
+	// millisecond. At most one Snapshot is live at a time.
 	Snapshot() (Snapshot, error)
 
-	// Restore replaces the state by what a Snapshot wrote. Blocks and trailer of the
-	// file were verified before. On an error the Machine must not be used.
+	// Restore replaces the state with a previously verified snapshot. After an error the Machine
+	// must not be used.
 	Restore(r io.Reader) error
 }
 
-// Sized is a Machine that knows about how large its next snapshot will be. For any
-// other Machine the estimate is the last snapshot and the log since.
+// Sized is implemented by a Machine that can estimate its next snapshot's size. The default
+// estimate is the last snapshot plus the log since.
 type Sized interface {
 	// SnapshotBytes is called from any goroutine.
 	SnapshotBytes() int64
 }
 
-// Snapshot is a Machine as it was when Machine.Snapshot was called. WriteTo runs on
-// its own goroutine, beside Apply, and must not hold Apply up for more than 5 ms at
-// a time. Release is called exactly once: after WriteTo has returned, or without it.
+// Snapshot is a point-in-time view of a Machine. WriteTo runs concurrently with Apply and must not
+// block it for more than 5 ms at a time. Release is called exactly once, after any WriteTo.
 type Snapshot interface {
 	WriteTo(w io.Writer) (int64, error)
 	Release()
 }
 
-// Relying is a Machine whose snapshots rely on something that every node keeps beside them.
+// Relying is implemented by a Machine whose snapshots depend on data stored outside them.
 type Relying interface {
-	// Rely gets from a node what its snapshots rely on, before one of them is loaded here. It is
-	// called beside Apply, one call at a time. After an error the snapshot is not taken, and the
-	// node offers another one later.
+	// Rely fetches that data from node before its snapshot is installed. Calls are serialized, but
+	// concurrent with Apply. An error rejects the snapshot, and the node retries later.
 	Rely(ctx context.Context, node string) error
 }

@@ -11,16 +11,16 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Member is one node of a group. A learner gets everything and has no vote.
+// Member is a node in a group. A learner replicates the log but does not vote.
 type Member struct {
 	Node  string
 	Voter bool
 }
 
-// Members are the nodes of a group.
+// Members is a group's membership.
 type Members struct {
-	// Index is the log entry that made them so. A change that names it fails when
-	// somebody else has made one since.
+	// Index is the configuration's log index. Pass it to a membership change to detect concurrent
+	// changes.
 	Index uint64
 	All   []Member
 }
@@ -42,7 +42,7 @@ func (m Members) find(node string) (Member, bool) {
 	return m.All[i], true
 }
 
-// configuration is raft's word for the members, as it stands in the log and in snapshots.
+// configuration is an encoded raft.Configuration and its log index.
 type configuration struct {
 	index uint64
 	bytes []byte
@@ -61,7 +61,6 @@ func (g *Group[R]) Members() Members {
 	return m
 }
 
-// nodes are the members' names.
 func (g *Group[R]) nodes() (all []string) {
 	for _, o := range g.Members().All {
 		all = append(all, o.Node)
@@ -69,31 +68,32 @@ func (g *Group[R]) nodes() (all []string) {
 	return all
 }
 
-// Leader is the node that leads the group, as far as this one knows; empty if it knows none.
+// Leader returns the ID of the known leader, or "".
 func (g *Group[R]) Leader() string {
 	_, id := g.raft.LeaderWithID()
 	return string(id)
 }
 
-// Bounds of changes of the members.
+// Membership limits.
 const (
-	// membersMax: each costs the leader time for every entry.
+	// membersMax bounds the leader's replication work per entry.
 	membersMax = 15
-	// VotersMax: each voter more makes every success wait for one disk more, and with seven three may fail. Groups that
-	// older releases gave more keep them.
+	// VotersMax limits the quorum that each write waits for. Seven voters tolerate three failures.
+	// Groups given more by older releases keep them.
 	VotersMax = 7
-	// lagMax is how many entries a node may be behind and count as caught up: what raft
-	// sends at once. Under load a healthy follower is always some entries behind.
-	lagMax = 64
-	// catchUpLook is how often a learner is asked how far it has come.
+	// lagMax is the lag, in entries, that still counts as caught up: one raft append. Healthy
+	// followers always lag under load.
+	lagMax      = 64
 	catchUpLook = 20 * time.Millisecond
-	// changeWait is for a change that is not committed yet.
+	// changeWait limits the wait for an earlier, uncommitted change.
 	changeWait = 5 * time.Second
 )
 
-// AddLearner lets a node get everything that the group has. It waits until the node can be
-// asked; its group has to be open there, with GroupConfig.Join. was is Members.Index, or 0 for whatever the members are; so it is
-// for the other changes. Only the leader makes them.
+// AddLearner adds a non-voting member. It waits until the node responds, which requires the group
+// to be open there with GroupConfig.Join.
+//
+// As with all membership changes, only the leader may call it, and was is the expected
+// Members.Index, or 0 for any.
 func (g *Group[R]) AddLearner(ctx context.Context, node string, was uint64) error {
 	return g.change(ctx, "add "+node, was, func(m Members) (raft.IndexFuture, error) {
 		if _, ok := m.find(node); ok {
@@ -120,9 +120,8 @@ func (g *Group[R]) AddLearner(ctx context.Context, node string, was uint64) erro
 	})
 }
 
-// Promote gives a learner a vote. It waits until the learner has caught up: a voter that has
-// not would keep the group from going on when another fails. While a voter is gone, one more is
-// refused if the group would stand still without it: its disk is the newest. Replace is for that.
+// Promote makes a learner a voter once it has caught up. It fails if a voter is unavailable and
+// quorum would depend on the new node; use Replace in that case.
 func (g *Group[R]) Promote(ctx context.Context, node string, was uint64) error {
 	return g.promote(ctx, node, was, VotersMax)
 }
@@ -145,7 +144,7 @@ func (g *Group[R]) promote(ctx context.Context, node string, was uint64, most in
 	})
 }
 
-// Demote takes a node's vote. The node goes on as a learner.
+// Demote makes a voter a learner.
 func (g *Group[R]) Demote(ctx context.Context, node string, was uint64) error {
 	return g.change(ctx, "demote "+node, was, func(m Members) (raft.IndexFuture, error) {
 		if o, ok := m.find(node); !ok || !o.Voter {
@@ -158,7 +157,7 @@ func (g *Group[R]) Demote(ctx context.Context, node string, was uint64) error {
 	})
 }
 
-// Remove takes a node out of the group. It keeps its files, and gets nothing any more.
+// Remove removes a node from the group. The node keeps its files.
 func (g *Group[R]) Remove(ctx context.Context, node string, was uint64) error {
 	return g.change(ctx, "remove "+node, was, func(m Members) (raft.IndexFuture, error) {
 		o, ok := m.find(node)
@@ -174,9 +173,8 @@ func (g *Group[R]) Remove(ctx context.Context, node string, was uint64) error {
 	})
 }
 
-// Leave is called when the leader has said that this node is a member no more, and never will be.
-// Nothing comes from the others any more, so whoever waits for them, or begins to, gets ErrRemoved.
-// What this node holds can still be read.
+// Leave marks this node as permanently removed, once the leader has confirmed that. Pending and
+// future operations that need peers fail with ErrRemoved. Local state remains readable.
 func (h *Host) Leave() {
 	h.mu.Lock()
 	h.left = true
@@ -194,8 +192,8 @@ func (g *Group[R]) leave() {
 	g.asks.shut(ErrRemoved)
 }
 
-// Transfer hands leadership to a voter that has caught up. To one that has not, raft may
-// begin a transfer that never ends (raft #696).
+// Transfer transfers leadership to a voter. The target must have caught up, or the transfer could
+// hang (raft #696).
 func (g *Group[R]) Transfer(ctx context.Context, node string) error {
 	fail := func(err error) error { return fmt.Errorf("transfer leadership to %s: %w", node, err) }
 	if g.host.peers == nil || g.raft.State() != raft.Leader {
@@ -213,8 +211,8 @@ func (g *Group[R]) Transfer(ctx context.Context, node string) error {
 	return nil
 }
 
-// change makes one change of the members. judge returns why not, or begins it. Whoever does not mind what the
-// members were goes on where somebody else has changed them meanwhile.
+// change makes a membership change, which the callback validates and starts. If was is 0, it
+// retries after concurrent changes.
 func (g *Group[R]) change(ctx context.Context, what string, was uint64, judge func(Members) (raft.IndexFuture, error)) error {
 	for {
 		err := g.changeOnce(what, was, judge)
@@ -250,8 +248,7 @@ func (g *Group[R]) changeOnce(what string, was uint64, judge func(Members) (raft
 	if err != nil {
 		return fail(fmt.Errorf("%w: %w", ErrMembersRefused, err))
 	}
-	// It ends when the entry is committed, or when this node no longer leads, since it
-	// does not without a majority.
+	// This returns on commit or on loss of leadership, so it cannot hang without a quorum.
 	if err := f.Error(); err != nil {
 		return fail(classifyChange(err))
 	}
@@ -269,7 +266,7 @@ func classifyChange(err error) error {
 	return classify(err)
 }
 
-// patiently calls look until it has nothing to say against a node, or until ctx ends.
+// patiently polls until the callback succeeds or ctx is done.
 func (g *Group[R]) patiently(ctx context.Context, look func() error) error {
 	for {
 		err := look()
@@ -286,7 +283,6 @@ func (g *Group[R]) patiently(ctx context.Context, look func() error) error {
 	}
 }
 
-// caughtUp returns why a node has not.
 func (g *Group[R]) caughtUp(ctx context.Context, node string) error {
 	commit, term := g.raft.CommitIndex(), g.raft.CurrentTerm()
 	s, err := g.host.peers.probe(ctx, node, g.cfg.ID)
@@ -299,7 +295,7 @@ func (g *Group[R]) caughtUp(ctx context.Context, node string) error {
 	return nil
 }
 
-// without returns why a voter cannot go.
+// without checks that the group can do without a voter.
 func (g *Group[R]) without(ctx context.Context, m Members, node string) error {
 	if node == g.host.NodeID() {
 		return errors.New("it leads the group: transfer leadership first")
@@ -307,8 +303,8 @@ func (g *Group[R]) without(ctx context.Context, m Members, node string) error {
 	return g.majorityOf(ctx, slices.DeleteFunc(m.voters(), func(o string) bool { return o == node }), 0)
 }
 
-// majorityOf returns why a group with these voters, and some that are new, could not go on without
-// the new ones. Where all of the others take part it has to: one node could never become two.
+// majorityOf checks that the given voters can form a quorum without the fresh ones. It always
+// passes if all are healthy; otherwise one node could never grow to two.
 func (g *Group[R]) majorityOf(ctx context.Context, voters []string, fresh int) error {
 	type said struct {
 		node string
@@ -329,7 +325,7 @@ func (g *Group[R]) majorityOf(ctx context.Context, voters []string, fresh int) e
 		if a := <-answers; a.err != nil {
 			missing, why = append(missing, a.node), append(why, a.err)
 		} else if able++; able > all/2 {
-			return nil // whatever the others say, and whenever
+			return nil // no need to wait for the rest
 		}
 	}
 	switch {
@@ -342,8 +338,8 @@ func (g *Group[R]) majorityOf(ctx context.Context, voters []string, fresh int) e
 	return fmt.Errorf("the group would have %d voters and lose quorum, since only %d are available: %w", all, able, errors.Join(why...))
 }
 
-// VotersMissingError: a new node gets no vote, since the group would stand still if it failed while
-// these are gone. It may take the place of one of them.
+// VotersMissingError rejects a promotion because, with Nodes unavailable, quorum would depend on
+// the new node. The node can replace one of them instead.
 type VotersMissingError struct {
 	Nodes []string
 	Why   error
@@ -355,7 +351,6 @@ func (e *VotersMissingError) Error() string {
 
 func (e *VotersMissingError) Unwrap() error { return e.Why }
 
-// everybodySupports returns why a version cannot become the active one.
 func (g *Group[R]) everybodySupports(ctx context.Context, v uint32) error {
 	for _, o := range g.Members().All {
 		if o.Node == g.host.NodeID() {

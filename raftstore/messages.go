@@ -10,40 +10,38 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// What nodes ask each other: the kinds of network frames. Golden in messages_test.go.
+// RPC frame kinds, pinned by messages_test.go.
 const (
 	askAppend    uint8 = 1 // raft's AppendEntries
 	askVote      uint8 = 2
 	askPreVote   uint8 = 3
-	askElection  uint8 = 4 // raft's TimeoutNow: stand for election at once
+	askElection  uint8 = 4 // raft's TimeoutNow
 	askInstall   uint8 = 5 // with the snapshot as its body
-	askTerms     uint8 = 6 // of many groups, see probe.go
+	askTerms     uint8 = 6 // for many groups; see probe.go
 	askReadIndex uint8 = 7
-	askQuestion  uint8 = 8 // of the packages above, see ask.go: kind u8 | question
+	askQuestion  uint8 = 8 // Host.Ask: kind u8 | request
 	askFile      uint8 = 9 // see fetch.go
 	sendFile     uint8 = 10
 	askBatch     uint8 = 11 // commands for the leader, see forwarded.go
-	askHeld      uint8 = 12 // how much of a snapshot has come already, see snapshotpart.go
+	askHeld      uint8 = 12 // snapshot resume offset; see snapshotpart.go
 )
 
-// Bodies are little endian. Numbers are u64 where nothing else is said. A reader ignores
-// what stands behind the fields that it knows, so that later versions can append some.
+// Bodies are little endian, with u64 fields unless noted. Readers ignore trailing bytes, so later
+// versions can append fields. The network identifies the sender.
 //
-//	append     term | previous index | previous term | commit | count u32 | entries:
-//	           term | type u8 | appended at i64 ns | length u32 | data
-//	           answer: term | last index | flags u8 (1 success, 2 try again at once)
-//	vote       term | last index | last term | flags u8 (1 moved leadership)
-//	           answer: term | flags u8 (1 granted); prevote is the same
-//	election   nothing
-//	install    term | index | its term | configuration index | bytes of the snapshot |
-//	           length u32 | configuration | where the body begins
-//	           answer: term | flags u8 (1 success)
-//	held       as install
-//	           answer: bytes
-//
-// Who asks is not said: the network knows it.
+//	append    term | previous index | previous term | commit | count u32 | entries:
+//	          term | type u8 | appended at i64 ns | length u32 | data
+//	          response: term | last index | flags u8 (1 success, 2 no retry backoff)
+//	vote      term | last index | last term | flags u8 (1 leadership transfer)
+//	          response: term | flags u8 (1 granted); pre-vote is the same
+//	election  empty
+//	install   term | index | its term | configuration index | snapshot size |
+//	          length u32 | configuration | resume offset
+//	          response: term | flags u8 (1 success)
+//	offset    same as install
+//	          response: bytes received
 const (
-	// appendBytesMax is of the entries in one frame. At least one goes.
+	// appendBytesMax limits the entries in a frame, which always carries at least one.
 	appendBytesMax = 4 << 20
 	entryHeadBytes = 8 + 1 + 8 + 4
 	appendHead     = 4*8 + 4
@@ -56,8 +54,8 @@ func flag(on bool, bit uint8) uint8 {
 	return 0
 }
 
-// trimEntries leaves as many entries as one frame may have. raft sends the rest next: it
-// looks at what is left here to know what was sent.
+// trimEntries trims q.Entries to fit one frame. raft reads the slice afterward to see what was
+// sent.
 func trimEntries(q *raft.AppendEntriesRequest) (size int) {
 	size = appendHead
 	for i, l := range q.Entries {
@@ -89,9 +87,9 @@ func encodeAppend(q *raft.AppendEntriesRequest) []byte {
 	return b
 }
 
-// decodeAppend makes a request whose entries point into the body. raft takes a commit
-// index for all that this node's log has, also for entries behind the last one that the
-// leader has just sent, which may be of another leader: so it gets none beyond that.
+// decodeAppend returns a request whose entries alias the body. It caps the commit index at the last
+// entry sent, because raft would otherwise commit later local entries, possibly from another
+// leader.
 func decodeAppend(r *binread.Reader) *raft.AppendEntriesRequest {
 	q := &raft.AppendEntriesRequest{Term: r.U64(), PrevLogEntry: r.U64(), PrevLogTerm: r.U64(), LeaderCommitIndex: r.U64()}
 	n := int(r.U32())
@@ -128,7 +126,7 @@ func encodeInstall(q *raft.InstallSnapshotRequest, from int64) []byte {
 	return binary.LittleEndian.AppendUint64(b, uint64(from))
 }
 
-// decodeInstall is the reverse. Older versions say nothing of a beginning, which is 0 then.
+// decodeInstall reverses encodeInstall. Older versions omit the offset, which defaults to 0.
 func decodeInstall(body []byte) (q *raft.InstallSnapshotRequest, from int64, err error) {
 	r := binread.New(body)
 	q = readInstall(&r)
@@ -150,7 +148,6 @@ func readInstall(r *binread.Reader) *raft.InstallSnapshotRequest {
 	return q
 }
 
-// decodeRequest makes what raft gets. from is who asks.
 func decodeRequest(kind uint8, from string, body []byte) (any, error) {
 	head := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(from), Addr: []byte(from)}
 	r := binread.New(body)
@@ -179,7 +176,6 @@ func decodeRequest(kind uint8, from string, body []byte) (any, error) {
 	return q, nil
 }
 
-// encodeAnswer is for what raft answers.
 func encodeAnswer(answer any) []byte {
 	b := make([]byte, 0, 17)
 	switch a := answer.(type) {
@@ -196,8 +192,7 @@ func encodeAnswer(answer any) []byte {
 	return nil
 }
 
-// decodeAnswer fills what raft reads. It uses one answer for many calls, so every field is
-// written.
+// decodeAnswer overwrites every field, because raft reuses response structs.
 func decodeAnswer(body []byte, answer any) error {
 	r := binread.New(body)
 	switch a := answer.(type) {

@@ -6,9 +6,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// metrics are the collectors of a host; groupMetrics the children of one group,
-// resolved once so that the hot path looks nothing up. The only label is the
-// group's name.
+// metrics holds a host's collectors. groupMetrics resolves the group label once, to keep lookups
+// off the hot path.
 type metrics struct {
 	batchCommands    *prometheus.HistogramVec
 	batchBytes       *prometheus.HistogramVec

@@ -13,10 +13,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// OpenGroup opens a group of the host: it bootstraps one with this node as its
-// only voter where nothing exists, otherwise reconciles what is on disk, loads the
-// newest snapshot that verifies into m, and starts raft, which replays the rest of
-// the log. m must be empty. On an error m must not be used.
+// OpenGroup opens or bootstraps a group. It reconciles the disk state, loads the newest valid
+// snapshot into m and starts raft, which replays the remaining log. m must be empty, and must not
+// be used after an error.
 func OpenGroup[R any](h *Host, cfg GroupConfig, m Machine[R]) (*Group[R], error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {
@@ -54,11 +53,10 @@ func OpenGroup[R any](h *Host, cfg GroupConfig, m Machine[R]) (*Group[R], error)
 	return g, nil
 }
 
-// notifyPlaces lets raft go on while the leadership goroutine is busy.
+// notifyPlaces keeps raft from blocking while the leadership goroutine is busy.
 const notifyPlaces = 16
 
-// openStorage opens the group's files and brings them and the machine to one
-// state.
+// openStorage opens and reconciles the group's files, then loads the machine.
 func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
 	h, fs, id := g.host, g.host.cfg.FS, g.cfg.ID
 	base := fmt.Sprintf("%08x", id)
@@ -112,7 +110,7 @@ func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
 	return g.load(m)
 }
 
-// checkVersion refuses before anything is loaded.
+// checkVersion rejects an unsupported active version before any state is loaded.
 func (g *Group[R]) checkVersion() error {
 	v, err := getSummed(g.host.db, makeKey(g.cfg.ID, kindVersion, 0), 4)
 	if err != nil {
@@ -137,10 +135,10 @@ func (g *Group[R]) keepVersion(v uint32) error {
 	if err := g.host.db.Set(key, encodeSummed(key, binary.LittleEndian.AppendUint32(nil, v), nil), pebble.Sync); err != nil {
 		return err
 	}
-	return g.host.failStop.err() // a failed write that was handed to the fail-stop
+	return g.host.failStop.err() // Pebble may report a failed write only to the fail-stop
 }
 
-// load brings the machine to the newest snapshot.
+// load restores the newest snapshot into m.
 func (g *Group[R]) load(m Machine[R]) error {
 	k, ok := g.snapshots.newest()
 	if !ok {
@@ -223,16 +221,15 @@ func (g *Group[R]) start(m Machine[R]) error {
 	return nil
 }
 
-// never is an interval that does not pass; raft adds as much again at random.
+// never is effectively infinite, with headroom for raft's jitter, which can double it.
 const never = math.MaxInt64 / 4 * time.Nanosecond
 
-// commitTimeout is how long a follower may not know what was committed, when nothing follows.
+// commitTimeout is how soon an idle leader sends followers its commit index.
 const commitTimeout = 25 * time.Millisecond
 
-// leaseOf is how long a leader waits for others: 500 of 650 ms.
+// leaseOf returns the leader lease: 500 ms for a 650 ms heartbeat timeout.
 func leaseOf(heartbeat time.Duration) time.Duration { return max(heartbeat*10/13, 5*time.Millisecond) }
 
-// raftConfig is raft's configuration for a group.
 func (g *Group[R]) raftConfig() *raft.Config {
 	c := raft.DefaultConfig()
 	c.LocalID = raft.ServerID(g.host.identity.NodeID)
@@ -243,14 +240,13 @@ func (g *Group[R]) raftConfig() *raft.Config {
 		c.LeaderLeaseTimeout = leaseOf(g.host.cfg.HeartbeatTimeout)
 		c.CommitTimeout = commitTimeout
 	}
-	c.ShutdownOnRemove = false // a removed node stays open, for whoever closes it
+	c.ShutdownOnRemove = false // a removed node stays open until Close
 	c.Logger = newRaftLogger(g.host.cfg.Logger.With("group", g.cfg.Name), g.backoff.gaveUp)
 	c.NotifyCh = g.notify
 	c.NoLegacyTelemetry = true
-	// With a buffered channel, entries that lie in it when the main loop ends would never be
-	// answered. The loop answers those that it has taken.
+	// Entries left in a buffered channel at shutdown would never get a response.
 	c.BatchApplyCh = false
-	// Snapshots are made by log bytes and truncate the log themselves (R10).
+	// Snapshots are triggered by log size and truncate the log themselves (R10).
 	c.SnapshotInterval = never
 	c.SnapshotThreshold = math.MaxUint64
 	c.TrailingLogs = math.MaxUint64

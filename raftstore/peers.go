@@ -13,22 +13,21 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// peers asks other nodes and answers them, for all groups of a host. It matches answers to
-// questions by a number, so that a late or repeated answer counts for nobody. A host that has
-// failed neither asks nor answers.
+// peers is the RPC client and server for all of a host's groups. It matches responses by call
+// number and drops late or duplicate ones. A failed host neither sends nor responds.
 type peers struct {
 	net      network.Network
 	self     string
 	failStop *failStop
-	// patience is how long one answer is waited for, apart from what long bodies take.
+	// patience is the base timeout, extended for large bodies.
 	patience time.Duration
-	supports uint32 // the newest version of this binary
+	supports uint32 // highest supported version
 	handlers *handlers
-	fetches  chan struct{} // one place for each file that comes
+	fetches  chan struct{} // semaphore for downloads
 	copies   *copies
 
 	next     atomic.Uint64
-	requests sync.WaitGroup // that are answered by goroutines of their own
+	requests sync.WaitGroup // request goroutines
 
 	mu     sync.Mutex // guards the fields below
 	closed bool
@@ -38,49 +37,47 @@ type peers struct {
 	files  map[uint64]*fetched
 }
 
-// call is a question that waits.
+// call is a pending RPC.
 type call struct {
 	node   string
-	answer chan outcome // has a place for the one answer
+	answer chan outcome // capacity 1
 }
 
-// outcome is an answer, or why there will be none.
 type outcome struct {
 	frame network.Frame
 	err   error
 }
 
-// peerGroup is what other nodes can ask of a group. Its methods are called from any goroutine.
+// peerGroup is a group's RPC interface. It must be safe for concurrent use.
 type peerGroup interface {
-	// receive gets what is for raft, and take commands of another node. Both return at once.
+	// receive handles raft RPCs, and peerGroup.take forwarded commands. Neither blocks.
 	receive(in inbound)
 	take(in inbound)
-	// install gets a snapshot.
 	install(ctx context.Context, from string, f network.Frame, body io.Reader) network.Frame
-	// held is how much of one is here already. It returns at once.
+	// held returns how much of a snapshot was already received. It does not block.
 	held(question []byte) ([]byte, error)
-	// standing is the current term and how far the machine has come.
+	// standing returns the current term and applied index.
 	standing() standing
-	// readIndex is a read index of this node as the leader.
+	// readIndex returns a read index if this node is the leader.
 	readIndex(ctx context.Context) (index, term uint64, err error)
-	// lost is told that the process of a node has ended.
+	// lost is called when a peer's process has exited.
 	lost(node string)
-	// late is told of an answer of a node for raft that nobody waits for any more.
+	// late is called when a raft response arrives after its timeout.
 	late(node string)
 }
 
 var (
 	errNoAnswer = errors.New("response timed out")
-	// errNotSent: the question was not handed over, so nobody will ever see it.
+	// errNotSent means that the request definitely never left this node.
 	errNotSent = errors.New("not sent")
 )
 
-// refusal is what another node says instead of an answer.
+// refusal is an error returned by a peer.
 type refusal string
 
 func (r refusal) Error() string { return string(r) }
 
-// bytesPerMilli is the slowest network that long bodies are sent over: 1 MB a second.
+// bytesPerMilli is the minimum bandwidth assumed for timeouts: 1 MB/s.
 const bytesPerMilli = 1 << 10
 
 // openPeers connects the host. Groups are added when they open.
@@ -90,7 +87,7 @@ func openPeers(h *Host) (*peers, error) {
 		calls: make(map[uint64]call), groups: make(map[uint32]peerGroup), lines: make(map[string]*probeLine),
 		handlers: h.handlers, fetches: make(chan struct{}, filesMax), copies: &h.copies, files: make(map[uint64]*fetched),
 	}
-	p.next.Store(rand.Uint64() >> 1) // answers to an earlier life of this node fit nothing
+	p.next.Store(rand.Uint64() >> 1) // so responses to a previous process match no call
 	if err := p.net.Open(network.Self{Cluster: h.identity.ClusterID, Node: p.self}, p); err != nil {
 		return nil, fmt.Errorf("connect to other nodes: %w", err)
 	}
@@ -128,7 +125,7 @@ func (p *peers) group(id uint32) peerGroup {
 	return p.groups[id]
 }
 
-// ask sends a request and waits for the answer. stop ends the wait.
+// ask sends a request and waits for the response, or until stop is closed.
 func (p *peers) ask(stop <-chan struct{}, node string, f network.Frame) ([]byte, error) {
 	if err := p.failStop.err(); err != nil {
 		return nil, err
@@ -164,7 +161,6 @@ func (p *peers) ask(stop <-chan struct{}, node string, f network.Frame) ([]byte,
 	}
 }
 
-// answered is what an answer says.
 func answered(a network.Frame) ([]byte, error) {
 	if a.State == network.Refusal {
 		return nil, refusal(a.Body)
@@ -220,12 +216,12 @@ func (p *peers) Receive(from string, f network.Frame) {
 	}
 }
 
-// inbound is a request of another node.
+// inbound is a request from a peer.
 type inbound struct {
 	peers *peers
 	from  string
 	frame network.Frame
-	until time.Time // then nobody waits for the answer
+	until time.Time // the caller's deadline
 }
 
 func (in inbound) reply(body []byte, err error) {
@@ -236,11 +232,11 @@ func (in inbound) reply(body []byte, err error) {
 	if err != nil {
 		f.State, f.Body = network.Refusal, []byte(err.Error())
 	}
-	// An answer that cannot be sent is one that got lost: who asked asks again.
+	// A failed send is just a lost response; the caller retries.
 	_ = in.peers.net.Send(in.from, f)
 }
 
-// begin lets a request have a goroutine, unless the host is closing.
+// begin registers a request goroutine. It returns false if the host is closing.
 func (p *peers) begin() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -15,12 +15,11 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// peerTransport is the raft.Transport of one group of a cluster. What loneTransport says
-// about heartbeats and the pipeline holds here: both go the way of every other request.
+// peerTransport implements raft.Transport for a clustered group. Like loneTransport, it disables
+// raft's heartbeat fast path and pipelining.
 //
-// Requests of other nodes wait in inbox. One goroutine hands them to raft, one after the
-// other, as raft's main loop works too, and leaves out those that nobody waits for any more:
-// after a long write a follower does not work through what its leader has sent again since.
+// One goroutine passes requests from inbox to raft in order. It skips expired ones, so that after a
+// slow write a follower does not process requests the leader has already resent.
 type peerTransport struct {
 	peers    *peers
 	group    uint32
@@ -31,13 +30,13 @@ type peerTransport struct {
 	stopOnce sync.Once
 	loops    sync.WaitGroup
 
-	// turn is held by whoever has a request of another node with raft: what was looked at
-	// before an install is still so when raft gets it.
+	// turn is held while raft handles a peer's request, so that checks made before an install
+	// remain valid.
 	turn sync.Mutex
 
 	contacts   *contacts
 	fresh      freshness
-	applied    *atomic.Uint64 // the newest entry that the machine holds
+	applied    *atomic.Uint64
 	learn      learner
 	backoff    *backoff
 	beats      beats
@@ -48,7 +47,7 @@ type peerTransport struct {
 	miss       func(candidate string)
 }
 
-// inboxMax: each leader, or who takes itself for one, has about two requests on the way.
+// inboxMax is ample: each current or stale leader has about two requests in flight.
 const inboxMax = 64
 
 var (
@@ -66,7 +65,7 @@ func newPeerTransport(p *peers, group uint32, applied *atomic.Uint64) *peerTrans
 	return t
 }
 
-// shut ends all calls, so that raft's goroutines can end.
+// shut cancels all calls so that raft's goroutines can exit.
 func (t *peerTransport) shut() {
 	t.stopOnce.Do(func() { close(t.stop) })
 	t.loops.Wait()
@@ -161,7 +160,6 @@ func (t *peerTransport) InstallSnapshot(id raft.ServerID, _ raft.ServerAddress, 
 	return decodeAnswer(got, a)
 }
 
-// receive takes a request in.
 func (t *peerTransport) receive(in inbound) {
 	if t.beatsOn(in) {
 		return
@@ -181,7 +179,8 @@ func (t *peerTransport) deliver() {
 		case <-t.learn.wake:
 			if q := t.learn.request(); q != nil {
 				t.turn.Lock()
-				_, _ = t.toRaft(raft.RPC{Command: q}, time.Now().Add(t.peers.patience)) // the next append says it again
+				// the next append repeats the commit index
+				_, _ = t.toRaft(raft.RPC{Command: q}, time.Now().Add(t.peers.patience))
 				t.turn.Unlock()
 			}
 		case in := <-t.inbox:
@@ -195,7 +194,8 @@ func (t *peerTransport) deliver() {
 			}
 			a, err := t.answer(in, q)
 			t.hear(in, a)
-			if !errors.Is(err, ErrClosed) { // who waits no more learns that this node is only slow
+			// even a late response shows that this node is only slow
+			if !errors.Is(err, ErrClosed) {
 				in.reply(encodeAnswer(a), err)
 			}
 		}
@@ -220,14 +220,14 @@ func (t *peerTransport) answer(in inbound, q any) (any, error) {
 	}
 	leader, term := t.knows()
 	a, err := t.toRaft(raft.RPC{Command: q}, in.until)
-	// In a term that it has not known before this node refuses only who has less of the log.
+	// In a new term, a vote is denied only if the candidate's log is behind.
 	if v, ok := a.(*raft.RequestVoteResponse); ok && !v.Granted && term < vote.Term && v.Term == vote.Term {
 		t.overtake(in.from, leader, vote.Term)
 	}
 	return a, err
 }
 
-// hear notes what a leader that raft follows has said of the log.
+// hear updates freshness from an accepted append.
 func (t *peerTransport) hear(in inbound, answer any) {
 	a, ok := answer.(*raft.AppendEntriesResponse)
 	if !ok || !a.Success {
@@ -238,8 +238,8 @@ func (t *peerTransport) hear(in inbound, answer any) {
 	}
 }
 
-// toRaft hands a request to raft's main loop, which answers before it takes the next, unless
-// it does not take it until then.
+// toRaft passes a request to raft's main loop and waits for the response. The deadline applies only
+// until raft accepts it.
 func (t *peerTransport) toRaft(q raft.RPC, until time.Time) (any, error) {
 	answer := make(chan raft.RPCResponse, 1)
 	q.RespChan = answer
@@ -264,15 +264,15 @@ func (t *peerTransport) toRaft(q raft.RPC, until time.Time) (any, error) {
 	}
 }
 
-// elect makes raft stand for election at once. It is safe at any time, since none of
-// raft's promises rests on a timer.
+// elect starts an election immediately. That is always safe, because Raft's safety does not depend
+// on timing.
 func (t *peerTransport) elect() error {
 	head := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(t.peers.self), Addr: []byte(t.peers.self)}
 	_, err := t.toRaft(raft.RPC{Command: &raft.TimeoutNowRequest{RPCHeader: head}}, time.Now().Add(t.peers.patience))
 	return err
 }
 
-// load has raft take over a snapshot that is here already. The caller has the turn.
+// load makes raft install an already received snapshot. The caller must hold peerTransport.turn.
 func (t *peerTransport) load(q *raft.InstallSnapshotRequest) (*raft.InstallSnapshotResponse, error) {
 	q.Size = 1 // raft wants a body: see receivedSnapshot
 	a, err := t.toRaft(raft.RPC{Command: q, Reader: strings.NewReader("-")}, time.Now().Add(t.peers.patience))

@@ -11,24 +11,22 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// standing is what a node says of one group, at the moment that it is asked.
+// standing is a node's current state in one group.
 type standing struct {
 	term    uint64 // raft's current term
-	applied uint64 // the newest entry that the machine holds
-	version uint32 // the newest that this node's binary supports
+	applied uint64
+	version uint32 // highest version its binary supports
 }
 
-// A question for terms has the ids of groups, and its answer a standing for each that is
-// open:
+// A probe lists group IDs, and its response has the state of each open one:
 //
-//	count u32 | groups u32
-//	supported version u32 | count u32 | group u32, term u64, applied u64
+//	request   count u32 | groups u32
+//	response  supported version u32 | count u32 | group u32, term u64, applied u64
 //
-// The node answers it at once, beside raft's loop: raft stores a new term before it votes
-// in it, and CurrentTerm says it before the vote has left.
+// Probes bypass raft's main loop. That is safe because CurrentTerm reflects a new term before any
+// vote in it is sent.
 const probeGroupsMax = 1 << 12
 
-// tellTerms answers.
 func (p *peers) tellTerms(body []byte) ([]byte, error) {
 	r := binread.New(body)
 	n := r.U32()
@@ -52,12 +50,12 @@ func (p *peers) tellTerms(body []byte) ([]byte, error) {
 	return b, nil
 }
 
-// probeLine is the way of such questions to one node. While one is on its way the groups
-// that want to ask gather for the next: one frame has the questions of all.
+// probeLine batches probes to one node. While one frame is in flight, new probes accumulate for the
+// next.
 type probeLine struct {
 	mu   sync.Mutex // guards the fields below
 	busy bool
-	next *probeRound // not sent yet; nil when nobody waits
+	next *probeRound // unsent; nil without waiters
 }
 
 type probeRound struct {
@@ -67,7 +65,7 @@ type probeRound struct {
 	err     error
 }
 
-// probe asks a node for its standing in a group, by a frame that is sent after the call.
+// probe queries a node's state in a group, using a frame sent after the call began.
 func (p *peers) probe(ctx context.Context, node string, group uint32) (standing, error) {
 	p.mu.Lock()
 	l := p.lines[node]
@@ -110,7 +108,7 @@ func (l *probeLine) join(p *peers, node string, group uint32) *probeRound {
 	return r
 }
 
-// run sends rounds until nobody waits for one.
+// run sends rounds until none is pending.
 func (l *probeLine) run(p *peers, node string) {
 	defer p.requests.Done()
 	for {
@@ -123,7 +121,7 @@ func (l *probeLine) run(p *peers, node string) {
 			return
 		}
 		answered := make(chan struct{})
-		p.requests.Add(1) // this goroutine has a place, so it is not zero
+		p.requests.Add(1) // safe: this goroutine keeps the counter above zero
 		go func() {
 			defer p.requests.Done()
 			defer close(answered)
@@ -137,7 +135,7 @@ func (l *probeLine) run(p *peers, node string) {
 	}
 }
 
-// probeStep is how long an answer may hold up the next question: it may be lost.
+// probeStep limits how long a possibly lost response delays the next round.
 const probeStep = 20 * time.Millisecond
 
 func (p *peers) terms(node string, groups []uint32) (map[uint32]standing, error) {
@@ -161,8 +159,8 @@ func (p *peers) terms(node string, groups []uint32) (map[uint32]standing, error)
 	return answers, nil
 }
 
-// askReadIndex asks the leader for a read index: everything that was acknowledged before
-// the call has at most the index that comes back. The entry there is of the leader's term.
+// askReadIndex requests an index that covers everything acknowledged before the call. The entry
+// there has the leader's term.
 func (p *peers) askReadIndex(ctx context.Context, leader string, group uint32) (index, term uint64, err error) {
 	body, err := p.ask(ctx.Done(), leader, network.Frame{Kind: askReadIndex, Group: group})
 	if err != nil {

@@ -6,14 +6,13 @@ import (
 	"sync/atomic"
 )
 
-// progress is what a group's machine has reached. The FSM goroutine writes it;
-// everybody may read. applied is stored last, so who sees an index also sees the
-// term, stamp and version that belong to it or to a later one.
+// progress tracks a machine's position. The FSM goroutine writes it and any goroutine may read it.
+// applied is stored last, so term, stamp and version are at least as new.
 type progress struct {
 	applied       atomic.Uint64
-	term          atomic.Uint64 // of the newest applied entry of ours (not of no-ops)
+	term          atomic.Uint64 // of the last applied entry, excluding raft's no-ops
 	stamp         atomic.Int64  // greatest stamp applied, unix ms
-	leapt         atomic.Int64  // ms from the stamp before the newest term to its first
+	leapt         atomic.Int64  // time jump at the start of the latest term, ms
 	version       atomic.Uint32 // active version
 	logBytes      atomic.Int64  // entry bytes applied since the moment of the newest snapshot
 	snapshot      atomic.Uint64 // index of the newest durable snapshot
@@ -34,7 +33,7 @@ type indexWaiter struct {
 	done  chan struct{}
 }
 
-// publish makes index visible and wakes who waits for it.
+// publish stores the applied index and wakes its waiters.
 func (p *progress) publish(index uint64) {
 	p.applied.Store(index)
 	if p.waiting.Load() == 0 {
@@ -64,8 +63,7 @@ func (p *progress) wait(ctx context.Context, stop <-chan struct{}, index uint64)
 	p.waiters = append(p.waiters, indexWaiter{index, done})
 	p.waiting.Add(1)
 	p.mu.Unlock()
-	// The entry may have been applied between the look and the registration;
-	// publish did not see us then, so look again.
+	// Recheck, in case publish ran before this waiter was registered.
 	if p.applied.Load() >= index {
 		p.forget(done)
 		return nil

@@ -53,7 +53,6 @@ func (p *proposer[R]) all(ctx context.Context, cmds [][]byte, replies []R) (Comm
 	return p.collect(ctx, shares, replies)
 }
 
-// collect waits for every share, in order.
 func (p *proposer[R]) collect(ctx context.Context, shares []share[R], replies []R) (Commit, error) {
 	var c Commit
 	done := 0
@@ -62,7 +61,7 @@ func (p *proposer[R]) collect(ctx context.Context, shares []share[R], replies []
 		err := p.await(ctx, s.batch, s.slot, s.count)
 		switch {
 		case err != nil && failed == nil && i > 0 && !IsUnknown(err):
-			// Earlier shares have taken effect: of the whole it is unknown.
+			// Earlier batches took effect, so the overall outcome is unknown.
 			failed = fmt.Errorf("%w: %d of %d commands were applied: %s", ErrUnknown, done, len(replies), err)
 		case err != nil && (failed == nil || IsUnknown(err) && !IsUnknown(failed)):
 			failed = err
@@ -90,7 +89,7 @@ func (p *proposer[R]) control(ctx context.Context, kind entryKind, version uint3
 	return err
 }
 
-// controlAt is control, and says where the entry stands.
+// controlAt is like control but also returns the entry's position.
 func (p *proposer[R]) controlAt(ctx context.Context, kind entryKind, version uint32) (Commit, error) {
 	b := newBatch[R](kind)
 	b.queuedAt, b.version = time.Now(), version

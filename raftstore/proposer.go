@@ -11,56 +11,50 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// proposer packs commands into entries and proposes them (R13).
+// proposer batches commands into entries and proposes them (R13):
 //
-// A command passes these steps:
+//	caller      joinLocked adds the command to the last queued batch
+//	caller      if nothing is in flight, startLocked takes the first batch, and
+//	            propose stamps, encodes and submits it
+//	raft        appends and syncs the entry
+//	FSM         committed proposes the next batch, the Machine applies this one,
+//	            and finish wakes its callers
+//	resultLoop  fails batches that never reach the FSM
 //
-//	caller        joinLocked adds it to the last batch of the queue
-//	caller        startLocked takes the first batch if nothing is in flight, and propose
-//	              stamps and encodes it, and hands it to raft
-//	raft          appends the entry to the log and syncs it
-//	FSM           committed proposes the next batch, the Machine applies this one, and
-//	              finish answers its callers
-//	resultLoop    ends the batches that never came to the FSM
+// Batching is self-clocking. When idle, a caller proposes inline, with no handoff or timer. Later
+// commands join the next entry, which is written while the current one is applied. Batches
+// therefore grow with disk latency.
 //
-// It clocks itself. A caller that finds nothing in flight proposes its own command
-// at once, on its own goroutine: no hand-over, no timer, the latency of one append.
-// Commands that arrive meanwhile go into the next entry. The FSM goroutine proposes that
-// one as soon as it has this one in its hands: the disk writes the next entry while
-// this one is applied and answered. So batches are as large as the disk is slow.
-//
-// One entry is between its proposal and the FSM, and not two: raft's leader loop
-// chooses at random between a new entry and a finished one, and appending the new one
-// blocks it for an fsync, so every second answer would wait for a disk write that it
-// does not need.
+// Only one entry is in flight. raft's leader loop picks at random between new and committed
+// entries, so with two, half the responses would wait for an unrelated fsync.
 type proposer[R any] struct {
 	cfg   GroupConfig
 	met   *groupMetrics
 	prog  *progress
 	stamp func(last int64) (int64, error)
-	// apply hands an entry to raft. It waits until raft's main loop takes it, which with
-	// one entry on its way has nothing to write, and never for longer than the stall limit.
+	// apply submits an entry to raft. It blocks until the main loop, which is normally idle,
+	// accepts it, for at most the stall limit.
 	apply func(entry []byte) raft.ApplyFuture
 
 	// lastProposed is the batch in flight. The FSM goroutine compares its entry with
 	// the one that it gets from raft.
 	lastProposed atomic.Pointer[batch[R]]
-	// results carries what was proposed to the result loop, which waits for its outcome.
+	// results passes proposed batches to resultLoop.
 	results     chan pendingResult[R]
 	transfer    transferWatch
-	forward     *forwarder[R] // nil where there are no other nodes
+	forward     *forwarder[R] // nil if standalone
 	resultsDone chan struct{} // closed when the result loop has ended
 	notifiers   errands
-	waves       *Waves // nil: commands wait for no others
+	waves       *Waves // nil disables waiting for waves
 
 	mu          sync.Mutex // guards the fields below
 	leading     bool
 	term        uint64
 	closed      bool
-	why         error       // it is closed
-	inFlight    *batch[R]   // proposed and not known to be committed
+	why         error
+	inFlight    *batch[R]   // proposed, not yet known to be committed
 	gathering   bool        // nothing is in flight, and the queue waits for the end of a wave
-	unapplied   []*batch[R] // proposed and without a result: what is in flight, and what is being applied
+	unapplied   []*batch[R] // in flight or being applied
 	queue       []*batch[R]
 	queuedCount int
 	queuedBytes int
@@ -71,15 +65,13 @@ type proposer[R any] struct {
 	idle        chan struct{} // closed when closed and nothing is in flight
 }
 
-// resultsMax is how many entries may have been applied before the result loop runs
-// again. Beyond it a proposer waits for the result loop. Only the FSM goroutine does
-// not: see committed.
+// resultsMax is the result loop's backlog, beyond which proposers block. The FSM goroutine never
+// does; see launchBeside.
 const resultsMax = 64
 
-// pendingResult is a proposed batch and where its outcome will come from.
 type pendingResult[R any] struct {
 	batch  *batch[R]
-	future raft.ApplyFuture // nil: err tells
+	future raft.ApplyFuture // nil if err is set
 	err    error
 }
 
@@ -93,7 +85,7 @@ func newProposer[R any](cfg GroupConfig, prog *progress, met *groupMetrics) *pro
 	}
 }
 
-// one proposes one command and waits for its answer.
+// one proposes a command and waits for its reply.
 func (p *proposer[R]) one(ctx context.Context, cmd []byte) (reply R, c Commit, err error) {
 	if err := over(ctx); err != nil {
 		return reply, c, err
@@ -116,13 +108,12 @@ func (p *proposer[R]) one(ctx context.Context, cmd []byte) (reply R, c Commit, e
 	return b.reply(slot), b.commit, nil
 }
 
-// admitLocked checks the bounds for count more commands of the given size, the
-// largest of which has largest bytes.
+// admitLocked checks the limits for count more commands totaling size bytes.
 func (p *proposer[R]) admitLocked(count, size, largest int) error {
 	switch {
 	case p.closed:
 		return p.why
-	case !p.leading && (p.forward == nil || count == 0): // a control entry is the leader's
+	case !p.leading && (p.forward == nil || count == 0): // control entries are not forwarded
 		return ErrNotLeader
 	case largest > p.cfg.MaxCommandBytes:
 		return fmt.Errorf("%w: %d bytes", ErrTooLarge, largest)
@@ -136,14 +127,14 @@ func (p *proposer[R]) admitLocked(count, size, largest int) error {
 	return nil
 }
 
-// queueAge is for how long the head of the queue could have gone on.
+// queueAge returns how long the head of the queue has waited while there was a leader.
 func (p *proposer[R]) queueAge() time.Duration {
 	age := time.Since(p.queue[0].queuedAt)
 	if p.forward == nil {
 		return age
 	}
 	if p.forward.leaderless {
-		return 0 // callers say how long they wait
+		return 0 // callers' deadlines bound the wait
 	}
 	return min(age, time.Since(p.forward.since))
 }
@@ -183,7 +174,7 @@ func (p *proposer[R]) startLocked() *batch[R] {
 		}
 		p.inFlight = b
 		if p.forward != nil && p.forward.bindLocked(b) {
-			return nil // it is on its way to another node
+			return nil // forwarded to the leader
 		}
 		p.unapplied = append(p.unapplied, b)
 		return b
@@ -191,7 +182,7 @@ func (p *proposer[R]) startLocked() *batch[R] {
 	return nil
 }
 
-// startSubmittedLocked is startLocked for a command whose wave others may belong to.
+// startSubmittedLocked is like startLocked but first lets the current wave end.
 func (p *proposer[R]) startSubmittedLocked() *batch[R] {
 	if p.inFlight != nil || p.gathering {
 		return nil
@@ -202,7 +193,7 @@ func (p *proposer[R]) startSubmittedLocked() *batch[R] {
 	return p.startLocked()
 }
 
-// startGathered starts what has waited for the end of a wave.
+// startGathered starts the batch that waited for a wave.
 func (p *proposer[R]) startGathered() {
 	p.mu.Lock()
 	p.gathering = false
@@ -246,17 +237,17 @@ func (p *proposer[R]) propose(b *batch[R]) pendingResult[R] {
 		p.met.batchBytes.Observe(float64(len(b.entry)))
 		p.met.queueSeconds.Observe(time.Since(b.queuedAt).Seconds())
 	}
-	if b.trip == nil { // else it is known by its number
+	if b.trip == nil { // otherwise matched by batch number
 		p.lastProposed.Store(b) // after encode: the FSM goroutine compares entries
 	}
 	return pendingResult[R]{batch: b, future: p.apply(b.entry)}
 }
 
-// nextStamp is max(clock, last). A TermStart and a RaiseVersion are proposed also
-// while the clock is refused: they let time stand still, but reads go on.
+// nextStamp returns max(clock, last). TermStart and RaiseVersion proceed without advancing time if
+// the clock is rejected, so reads keep working.
 //
-// What a TermStart carries may be below the last stamp, which changes nothing. A new leader may
-// not know yet that time was turned back, and must not undo it.
+// TermStart may harmlessly carry a lower stamp, because a new leader may not have applied a
+// TurnBack yet and must not undo it.
 func (p *proposer[R]) nextStamp(b *batch[R]) (int64, error) {
 	p.mu.Lock()
 	last := max(p.lastStamp, p.prog.stamp.Load())
@@ -265,7 +256,7 @@ func (p *proposer[R]) nextStamp(b *batch[R]) (int64, error) {
 	case entryTurnBack:
 		last = 0
 	case entryTermStart:
-		last = min(last, 1) // 0 is for a group without any
+		last = min(last, 1) // 0 means that the group has no stamp yet
 	}
 	stamp, err := p.stamp(last)
 	if err != nil && (b.kind == entryCommands || b.kind == entryTurnBack) {
@@ -290,9 +281,8 @@ func (p *proposer[R]) await(ctx context.Context, b *batch[R], slot, count int) e
 	}
 }
 
-// abandon gives up waiting. Commands that are still in the queue are taken out of it: they
-// are not proposed. The outcome of commands that were handed over is unknown, unless their
-// result has just come.
+// abandon stops waiting. Queued commands are withdrawn. Submitted ones have an unknown outcome,
+// unless the result has just arrived.
 func (p *proposer[R]) abandon(ctx context.Context, b *batch[R], slot, count int) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -314,7 +304,7 @@ func (p *proposer[R]) abandon(ctx context.Context, b *batch[R], slot, count int)
 	return p.withdrawn(ctx)
 }
 
-// withdrawn says why a command left the queue without being proposed.
+// withdrawn returns the error for a withdrawn command.
 func (p *proposer[R]) withdrawn(ctx context.Context) error {
 	if p.forward != nil && p.forward.leaderless {
 		return fmt.Errorf("%w: %w", ErrNoLeader, context.Cause(ctx))
@@ -322,7 +312,6 @@ func (p *proposer[R]) withdrawn(ctx context.Context) error {
 	return fmt.Errorf("%w: %w", ErrWithdrawn, context.Cause(ctx))
 }
 
-// depth is what waits in the queue.
 func (p *proposer[R]) depth() (commands, bytes int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

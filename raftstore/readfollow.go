@@ -10,9 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// askLeader is a read index of a node that does not lead: the leader makes one, and this
-// node waits until its own machine has come so far. Who asks at the same time shares one
-// question.
+// askLeader obtains a read index from the leader and waits until it is applied locally. Concurrent
+// callers share one RPC.
 func (g *Group[R]) askLeader(ctx context.Context) (uint64, error) {
 	leader := g.Leader()
 	if leader == "" || leader == g.host.NodeID() {
@@ -20,7 +19,7 @@ func (g *Group[R]) askLeader(ctx context.Context) (uint64, error) {
 	}
 	asked, cancel := context.WithCancel(ctx)
 	defer cancel()
-	g.asks.rounds.Go(func() { // its machine may be gone, and no answer come for long after another one leads
+	g.asks.rounds.Go(func() { // cancel on a leader change; the old leader may never respond
 		for sleep(asked.Done(), leaderLook) {
 			if g.Leader() != leader {
 				cancel()
@@ -49,7 +48,7 @@ func (g *Group[R]) readIndex(ctx context.Context) (index, term uint64, err error
 	}
 	index, err = g.reads.index(ctx)
 	if err == nil && g.raft.CurrentTerm() != term {
-		return 0, 0, ErrNotLeader // the entry at index may be of another one
+		return 0, 0, ErrNotLeader // the entry at index may belong to another term
 	}
 	return index, term, err
 }
@@ -83,7 +82,7 @@ func (g *Group[R]) newForwarder() *forwarder[R] {
 		},
 		learn: g.transport.learn.told,
 		catchUp: func(ctx context.Context) {
-			_, _ = g.lookOnce(ctx) // it is asked again
+			_, _ = g.lookOnce(ctx) // the caller retries
 		},
 	}
 }

@@ -11,43 +11,39 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// leaderView is what a read index is made from. It is not raft's VerifyLeader: that
-// accepts answers to questions asked before it began, and counts the answers of
-// non-voters; both were shown against v1.8.0.
+// leaderView supplies the inputs of a read index. raft's VerifyLeader is unsuitable: in v1.8.0 it
+// accepts responses to earlier requests and counts non-voters.
 type leaderView interface {
-	// failed is an error when this process has failed: what it remembers may differ
-	// from what is on its disk, and nothing may be answered from it.
+	// failed returns an error after a fail-stop, when memory may differ from disk.
 	failed() error
 	// state is the current term, whether this node leads, and the commit index.
 	state() (term uint64, leads bool, commit uint64)
-	// appliedTerm is the term of the newest entry of ours that the machine holds.
+	// appliedTerm returns the term of the last applied entry, excluding raft's no-ops.
 	appliedTerm() uint64
-	// others are the voters besides this node; self tells whether it is one.
+	// others returns the other voters and whether this node is a voter.
 	others() (voters []raft.ServerID, self bool)
-	// probe asks a voter for its current term, directly and not through raft's
-	// loop, and returns whether it is the given one.
+	// probe reports whether a voter is in the given term, bypassing raft's main loop.
 	probe(ctx context.Context, voter raft.ServerID, term uint64) bool
-	// wait returns when the machine holds the entry at index.
+	// wait blocks until index is applied.
 	wait(ctx context.Context, index uint64) error
 }
 
-// readIndexer shares the questions to the other voters. Their answers count only for
-// callers that came before the round started; a caller that comes while a round is
-// under way joins the next one.
+// readIndexer batches leadership confirmations into rounds. A round is valid only for callers that
+// arrived before it started; later ones join the next.
 type readIndexer struct {
 	view leaderView
-	// other makes the read index where this node does not lead; nil: confirm does.
+	// other replaces confirm on followers. It is nil for leader reads.
 	other func(context.Context) (uint64, error)
-	// life ends rounds that nobody can finish any more: the group closes.
+	// ctx cancels rounds when the group closes.
 	ctx    context.Context
 	cancel context.CancelFunc
 
 	rounds sync.WaitGroup
 
 	mu      sync.Mutex // guards the fields below
-	closed  error      // why; nil while it is open
+	closed  error      // nil while open
 	running bool
-	next    *round // starts when the running one has ended; nil when nobody waits
+	next    *round // starts after the current round; nil without waiters
 }
 
 type round struct {
@@ -56,19 +52,14 @@ type round struct {
 	err   error
 }
 
-// ReadIndex confirms who leads the group, and waits until the machine of this node holds
-// everything that was acknowledged before the call: the entries up to the index that it
-// returns. After it the machine may be read, and a refusal decided from that state is as
-// linearizable as a success (P1). It writes nothing. The method is the read index of
-// section 6.4 of the Raft thesis. A node that does not lead asks the leader for it.
+// ReadIndex confirms leadership, waits until the local machine has applied everything acknowledged
+// before the call, and returns that index (Raft thesis, section 6.4). Subsequent reads, and
+// declines based on them, are linearizable (P1). It writes nothing.
 //
-// An error is of the ErrNotProposed family. A lone voter needs nobody's answer, only
-// an applied entry of its own term (R9).
+// A follower queries the leader, waiting for one until ctx is done. A single voter only needs an
+// applied entry of its term (R9). Errors wrap ErrNotProposed.
 //
-// An entry that this node proposed after a request arrived, and has applied, confirms
-// as much for that request: its Commit needs no ReadIndex.
-//
-// In a cluster it waits for a leader as long as ctx lives.
+// A request needs no ReadIndex if this node proposed and applied an entry after it arrived.
 func (g *Group[R]) ReadIndex(ctx context.Context) (uint64, error) {
 	g.met.readIndexes.Inc()
 	if g.transport == nil {
@@ -89,7 +80,7 @@ func (g *Group[R]) ReadIndex(ctx context.Context) (uint64, error) {
 	}
 }
 
-// lookOnce makes a read index of a cluster, if there is a leader.
+// lookOnce attempts a read index without waiting for an election.
 func (g *Group[R]) lookOnce(ctx context.Context) (uint64, error) {
 	if g.raft.State() != raft.Leader {
 		return g.asks.index(ctx)
@@ -100,7 +91,7 @@ func (g *Group[R]) lookOnce(ctx context.Context) (uint64, error) {
 func (r *readIndexer) index(ctx context.Context) (uint64, error) {
 	if r.other == nil {
 		if voters, self := r.view.others(); len(voters) == 0 {
-			return r.confirm(ctx, voters, self) // cheaper than waiting for somebody else's
+			return r.confirm(ctx, voters, self) // cheaper than joining a round
 		}
 	}
 	current, err := r.join()
@@ -115,7 +106,7 @@ func (r *readIndexer) index(ctx context.Context) (uint64, error) {
 	}
 }
 
-// shut ends the rounds and lets no other one start, so that they can be waited for.
+// shut cancels running rounds and prevents new ones, so that they can be awaited.
 func (r *readIndexer) shut(why error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -123,7 +114,7 @@ func (r *readIndexer) shut(why error) {
 	r.cancel()
 }
 
-// join returns a round that starts after the call, or why there will be none.
+// join returns a round that starts after the call.
 func (r *readIndexer) join() (*round, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -143,7 +134,7 @@ func (r *readIndexer) join() (*round, error) {
 	return first, nil
 }
 
-// run runs rounds until nobody waits for one.
+// run runs rounds until none is pending.
 func (r *readIndexer) run(current *round) {
 	defer r.rounds.Done()
 	for current != nil {
@@ -155,7 +146,7 @@ func (r *readIndexer) run(current *round) {
 		}
 		r.mu.Lock()
 		if current.err != nil && r.closed != nil {
-			current.err = r.closed // what went wrong is that it was ended
+			current.err = r.closed // report the cause of the cancellation
 		}
 		close(current.done)
 		current, r.next = r.next, nil
@@ -164,11 +155,10 @@ func (r *readIndexer) run(current *round) {
 	}
 }
 
-// confirm makes one read index. Why it holds: a leader of a later term has a majority
-// of voters that moved to that term before they voted for it. A voter that still
-// reports our term after the call had not moved. Two majorities share a voter, so
-// until that answer no later leader had committed anything. Our own applied entry of
-// the term makes the commit index cover the terms before.
+// confirm computes one read index. A later leader needs a majority that has moved to its term.
+// Majorities intersect, so if a majority reports our term after the call began, no later leader had
+// committed anything by then. An applied entry of our term ensures that the commit index covers
+// earlier terms.
 func (r *readIndexer) confirm(ctx context.Context, voters []raft.ServerID, self bool) (uint64, error) {
 	term, leads, commit := r.view.state()
 	if !leads || r.view.appliedTerm() != term {
@@ -183,14 +173,14 @@ func (r *readIndexer) confirm(ctx context.Context, voters []raft.ServerID, self 
 	if err := r.view.wait(ctx, commit); err != nil {
 		return 0, fmt.Errorf("%w: wait for entry %d: %w", ErrNotProposed, commit, err)
 	}
-	// Last, so that a failure at any moment before counts.
+	// Check last, to catch a failure at any earlier point.
 	if err := r.view.failed(); err != nil {
 		return 0, err
 	}
 	return commit, nil
 }
 
-// majority asks the voters, all at once, until more than half have said yes.
+// majority probes voters concurrently until a majority confirms term.
 func (r *readIndexer) majority(ctx context.Context, voters []raft.ServerID, self bool, term uint64) bool {
 	all, yes := len(voters), 0
 	if self {
@@ -223,7 +213,7 @@ func (r *readIndexer) majority(ctx context.Context, voters []raft.ServerID, self
 // raftView is the leaderView of a running group.
 type raftView struct {
 	raft     *raft.Raft
-	peers    *peers // nil where there are no other nodes
+	peers    *peers // nil if standalone
 	group    uint32
 	id       raft.ServerID
 	prog     *progress
@@ -232,7 +222,7 @@ type raftView struct {
 }
 
 func (v raftView) state() (term uint64, leads bool, commit uint64) {
-	// The term before the rest: confirm compares it with a later one.
+	// Read the term first; confirm rechecks it later.
 	term = v.raft.CurrentTerm()
 	return term, v.raft.State() == raft.Leader, v.raft.CommitIndex()
 }
@@ -241,7 +231,7 @@ func (v raftView) failed() error { return v.failStop.err() }
 
 func (v raftView) appliedTerm() uint64 { return v.prog.term.Load() }
 
-// others reads the latest configuration, committed or not: raft counts by it too.
+// others uses the latest configuration, committed or not, as raft does.
 func (v raftView) others() (voters []raft.ServerID, self bool) {
 	if v.peers == nil {
 		return nil, true // without a network a node can lead only as the sole voter

@@ -9,23 +9,22 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// disk is what openStorage found beside the log, the votes and the good snapshots.
+// disk holds findings of openStorage for reconcile.
 type disk struct {
 	hasMark          bool
 	corruptSnapshots int
 }
 
-// reconcile brings log, snapshots and synced mark of a group to a state that raft can go on
-// from, or refuses. S is the index of the newest snapshot that verifies.
+// reconcile makes a group's log, snapshots and synced mark consistent, or fails. S is the index of
+// the newest valid snapshot.
 //
-//	nothing at all            bootstrap, or wait for a leader to add this node
-//	below the synced mark     refuse (R11)
-//	log starts after S+1      refuse: entries are missing
-//	log ends at or before S   delete it: a crash between a snapshot and its log
-//	other term at S           delete it: it belongs to a branch that lost
+//	no state                 bootstrap, or wait to be added
+//	behind the synced mark   fail (R11)
+//	log starts after S+1     fail: entries are missing
+//	log ends at or before S  delete the log: a crash followed the snapshot
+//	different term at S      delete the log: it diverged
 //
-// Without the deletions raft would store S+1 behind a log that ends before it, at
-// every start again (raft v1.8.0, shown by a test of stock behaviour).
+// Without the deletions, raft v1.8.0 would append S+1 after a gap at every startup.
 func (g *Group[R]) reconcile(d disk) error {
 	first, last := g.log.first, g.log.last
 	snapshot, hasSnapshot := g.snapshots.newest()
@@ -66,8 +65,8 @@ func (g *Group[R]) reconcile(d disk) error {
 	return g.dropStaleLog(snapshot, hasSnapshot)
 }
 
-// waits reports whether this node was opened to join the group and has got nothing yet. It
-// may know of a term, and its mark tells that there never was more.
+// waits reports whether this node is joining and has received no entries. It may have a term; the
+// mark shows that it never had more.
 func (g *Group[R]) waits(d disk, empty bool) bool {
 	if d.hasMark {
 		_, snapshot := g.snapshots.newest()
@@ -91,8 +90,8 @@ func (g *Group[R]) wholeUntil(snapshot keptSnapshot) int64 {
 	return 0
 }
 
-// checkMark refuses a disk that is behind its synced mark. A snapshot that is there and
-// does not verify is corruption, not a rollback; the log decides about it.
+// checkMark rejects a disk that is behind its synced mark. A corrupt snapshot is not a rollback,
+// and the log may still cover it.
 func (g *Group[R]) checkMark(d disk, reach, snapshot uint64) error {
 	f := g.mark.state
 	snapshotBehind := snapshot < f.Snapshot && d.corruptSnapshots == 0
@@ -104,8 +103,8 @@ func (g *Group[R]) checkMark(d disk, reach, snapshot uint64) error {
 		ErrRolledBack, g.stable.term, f.Term, g.stable.voteTerm, f.VoteTerm, snapshot, f.Snapshot, reach, f.Synced)
 }
 
-// forgetMark goes on from what the disk still has, once its loss was accepted. Votes may
-// be gone with it, so that the next one has to be in a term that nobody has voted in.
+// forgetMark resets the mark to the disk's state after an accepted loss. Votes may be lost too, so
+// it advances to an unused term.
 func (g *Group[R]) forgetMark(reach, snapshot uint64) error {
 	f := g.mark.state
 	term := max(f.Term, f.VoteTerm, g.stable.term) + 1
@@ -143,9 +142,8 @@ func (g *Group[R]) dropStaleLog(snapshot keptSnapshot, hasSnapshot bool) error {
 	return g.log.reset(snapshot.Index)
 }
 
-// bootstrap writes term 1 and a configuration with the voters that a new group begins with,
-// in one synced batch. raft's own BootstrapCluster takes two writes, and a crash
-// between them leaves a group that can never start.
+// bootstrap writes term 1 and the initial configuration in one synced batch. A crash between the
+// two writes of raft.BootstrapCluster would leave a group that can never start.
 func (g *Group[R]) bootstrap() error {
 	cfg := lone(g.host.identity.NodeID)
 	if len(g.cfg.Voters) > 0 {

@@ -7,10 +7,11 @@ import (
 	"slices"
 )
 
-// Replace gives a learner the vote of another member, when it has caught up. At no moment does the
-// group need more nodes than before: a member that takes part no more loses its vote first, else a
-// new disk that is lost at once would leave two of four voters; one that still takes part loses it
-// last. Asked again, it goes on. A member that leads keeps its vote: it has to hand over first.
+// Replace moves old's vote to the learner node once it has caught up, without reducing fault
+// tolerance. An unavailable member is demoted first, since losing the new node would otherwise
+// leave two of four voters. A healthy one is demoted last.
+//
+// Calling it again resumes the replacement. A leader keeps its vote until it transfers leadership.
 func (g *Group[R]) Replace(ctx context.Context, old, node string) error {
 	votes := func(node string) bool { return slices.Contains(g.Members().voters(), node) }
 	leads := old == g.host.NodeID()

@@ -15,18 +15,16 @@ import (
 	"github.com/scrip-engine/scrip/internal/guardfs"
 )
 
-// restoringFile stands in a data directory while it is being restored into. Open
-// refuses the directory: half of the groups would look like all of them.
+// restoringFile marks a restore in progress. Open rejects the directory, which could otherwise look
+// complete.
 const restoringFile = "RESTORING"
 
-// Restore turns a verified backup into the data directory dir on dst, which must not
-// exist or be empty. The node is a new one (its id is drawn anew: the old one's votes
-// are not in a backup) and the only voter of every group. So is its cluster: nodes of the old one,
-// which may still run, have another future, and are refused.
+// Restore verifies a backup and restores it to dir on dst, which must be absent or empty. The node
+// is every group's only voter. It gets a new node ID, because backups omit votes, and a new cluster
+// ID, so that surviving peers are rejected.
 //
-// Changes that were acknowledged after the backup are gone. Every group stands at the stamp
-// that the returned manifest names.
-// last, unless it is nil, has the directory before it is finished.
+// Writes after the timestamps in the returned manifest are lost. If last is non-nil, it is called
+// before the directory is finalized.
 func Restore(src vfs.FS, srcDir string, dst vfs.FS, dir string, last func(*Restoring) error) (BackupInfo, error) {
 	info, err := ReadBackup(src, srcDir)
 	if err != nil {
@@ -53,8 +51,8 @@ func Restore(src vfs.FS, srcDir string, dst vfs.FS, dir string, last func(*Resto
 	return info, nil
 }
 
-// Restoring is a data directory that is being made of snapshots and the log behind them. Its
-// methods are called by one goroutine.
+// Restoring is a data directory being built from snapshots and log entries. It is not safe for
+// concurrent use.
 type Restoring struct {
 	host    *Host
 	failure error
@@ -65,8 +63,8 @@ type Restoring struct {
 	closed  bool
 }
 
-// BeginRestore begins a data directory, which must not exist or be empty. It cannot be opened
-// before Finish.
+// BeginRestore starts a restore into dir, which must be absent or empty. The directory cannot be
+// opened before Finish.
 func BeginRestore(dst vfs.FS, dir string) (*Restoring, error) {
 	if err := makeEmptyDir(dst, dir); err != nil {
 		return nil, fmt.Errorf("restore: %w", err)
@@ -109,7 +107,7 @@ func (r *Restoring) addFile(src vfs.FS, path string) error {
 	return errors.Join(r.AddSnapshot(f), f.Close())
 }
 
-// AddSnapshot begins a group with a snapshot of it, with this node as its only voter.
+// AddSnapshot creates a group from a snapshot, with this node as its only voter.
 func (r *Restoring) AddSnapshot(src io.Reader) error {
 	header, body, err := openSnapshot(src)
 	if err != nil {
@@ -139,7 +137,7 @@ func (r *Restoring) keepSnapshot(h *snapshotHeader, body io.WriterTo) error {
 	return durable.SyncDir(fs, dir)
 }
 
-// End ends the log of every group at the cut, when all entries were added.
+// End truncates every group's log at the cut. Call it after adding all entries.
 func (r *Restoring) End(cut Cut) (out []RestoredGroup, err error) {
 	if err := r.cutAll(cut); err != nil {
 		return nil, err
@@ -150,8 +148,8 @@ func (r *Restoring) End(cut Cut) (out []RestoredGroup, err error) {
 	return out, nil
 }
 
-// Finish makes the directory one that can be opened, after End if entries were added.
-// The term of a group is above every term that its log knows: the next election must be.
+// Finish makes the directory usable. If entries were added, call End first. It stores each group's
+// last term so that the next election uses a higher one.
 func (r *Restoring) Finish() error {
 	b := r.host.db.NewBatch()
 	for _, id := range r.order {
@@ -159,7 +157,7 @@ func (r *Restoring) Finish() error {
 			return err
 		}
 	}
-	if err := b.Commit(pebble.Sync); err != nil { // and what was written before it
+	if err := b.Commit(pebble.Sync); err != nil { // also syncs earlier writes
 		return err
 	}
 	if err := r.Close(); err != nil {
@@ -172,7 +170,7 @@ func (r *Restoring) Finish() error {
 	return durable.SyncDir(fs, r.host.cfg.Dir)
 }
 
-// Close gives up what is not finished. The directory stays unusable.
+// Close abandons an unfinished restore, leaving the directory unusable.
 func (r *Restoring) Close() error {
 	if r.closed {
 		return nil
@@ -191,7 +189,6 @@ func lone(nodeID string) raft.Configuration {
 	}}}
 }
 
-// refuseUnfinishedRestore is asked by Open.
 func refuseUnfinishedRestore(fs vfs.FS, dir string) error {
 	_, err := fs.Stat(fs.PathJoin(dir, restoringFile))
 	switch {

@@ -7,21 +7,20 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// The log behind the snapshots of a restored directory is written as it was. The first start applies
-// it, as every start does.
+// Restore writes log entries unchanged. The first startup replays them as usual.
 
-// Cut says where the log of every group ends. Its zero value is the end of what was added.
+// Cut selects where restored logs end. The zero value keeps every entry.
 type Cut struct {
-	// Until is replicated time in unix ms: a group ends before its first entry that is later.
+	// Until is a replicated time in Unix ms. Each log ends before its first later entry.
 	Until int64
-	// Root is the group that the commands of the others were made from, and From the place in its
-	// log that a command was made at. An entry that knows more of it than was kept ends its
-	// group, since two clocks may differ by a moment.
+	// Root is the group that other groups' commands depend on, and From returns the Root index a
+	// command was evaluated at. Because clocks can differ, a log also ends before any entry that
+	// depends on a discarded Root entry.
 	Root uint32
 	From func(command []byte) uint64
 }
 
-// RestoredGroup says where a group was cut.
+// RestoredGroup is the position a group was restored to.
 type RestoredGroup struct {
 	ID    uint32
 	Index uint64
@@ -37,9 +36,9 @@ type place struct {
 type restoredGroup struct {
 	header snapshotHeader
 	place
-	first uint64 // of the log behind the snapshot
+	first uint64 // first index after the snapshot
 	ended bool   // the next entry is later than the cut
-	// rests has where the group stood before an entry that knows more of the root than all before.
+	// rests records the position before each entry that depends on a new highest root index.
 	rests []rest
 }
 
@@ -48,11 +47,9 @@ type rest struct {
 	before place
 }
 
-// restoreBatchBytes is what is gathered for one write.
 const restoreBatchBytes = 4 << 20
 
-// AddEntry adds the next entry of a group. What the group has already is passed over, and so is what
-// comes after the cut.
+// AddEntry appends a group's next entry. It skips duplicates and entries after the cut.
 func (r *Restoring) AddEntry(group uint32, e *LogEntry, cut Cut) error {
 	g := r.groups[group]
 	switch {
@@ -124,7 +121,7 @@ func (r *Restoring) flush() error {
 	return b.Close()
 }
 
-// cutAll ends every group before the first entry that knows more of the root than was kept.
+// cutAll truncates each group before its first entry that depends on a discarded root entry.
 func (r *Restoring) cutAll(cut Cut) error {
 	if err := r.flush(); err != nil {
 		return err

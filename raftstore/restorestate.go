@@ -13,9 +13,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// Before a restored directory is finished, its groups can be read and given other states. Nobody opens it meanwhile.
+// Before Finish, the caller has exclusive access to read and replace the restored groups' state.
 
-// Replay brings a machine to where a group was cut, as a start would. supported is the newest active version that it can follow.
+// Replay loads a restored group into m, as startup would. supported is the highest active version
+// that m supports.
 func Replay[R any](r *Restoring, group uint32, m Machine[R], supported uint32) error {
 	g := r.groups[group]
 	if g == nil {
@@ -57,7 +58,7 @@ func (r *Restoring) get(group uint32, index uint64, l *raft.Log) error {
 	return errors.Join(decodeLog(key, v, l), closer.Close())
 }
 
-// Replace makes a state that of a group, at the index where it was cut, with a replicated time and an active version.
+// Replace replaces a group's state, replicated time and active version at its restored index.
 func (r *Restoring) Replace(group uint32, state io.WriterTo, stamp int64, version uint32) error {
 	g := r.groups[group]
 	if err := r.empty(group); err != nil {
@@ -84,7 +85,7 @@ func (r *Restoring) empty(group uint32) error {
 	if g == nil {
 		return fmt.Errorf("%w: no group %d", ErrCorrupt, group)
 	}
-	if g.Index >= g.first { // the entries may have what an erasure is to remove from all files
+	if g.Index >= g.first { // compact, since entries may contain data that must be erased
 		from, to := makeKey(group, kindLog, g.first), makeKey(group, kindLog, g.Index+1)
 		if err := r.host.db.DeleteRange(from, to, pebble.NoSync); err != nil {
 			return err

@@ -6,9 +6,8 @@ import (
 	"time"
 )
 
-// resultLoop waits for the results of proposed entries. It is the one goroutine that waits
-// for raft's futures. It also proposes the next batch behind an entry that never came to
-// the FSM. It ends when results is closed.
+// resultLoop is the only goroutine that waits on raft's apply futures. If an entry never reaches
+// the FSM, it proposes the next batch. It exits when results is closed.
 func (p *proposer[R]) resultLoop() {
 	defer close(p.resultsDone)
 	for r := range p.results {
@@ -23,11 +22,8 @@ func (p *proposer[R]) resultLoop() {
 	}
 }
 
-// settle ends a batch, and proposes the next one if nobody has.
-//
-// On success the FSM goroutine has answered already and finish changes nothing. If
-// it has not, the entry was committed in a way that this proposer does not know:
-// the outcome is unknown, not lost.
+// settle completes a batch and proposes the next one if necessary. On success the FSM goroutine has
+// normally finished the batch already; if not, the outcome is unknown.
 func (p *proposer[R]) settle(b *batch[R], err error) pendingResult[R] {
 	if err == nil && !b.finished.Load() {
 		err = fmt.Errorf("%w: committed, but not applied by this node as its own", ErrUnknown)
@@ -65,7 +61,7 @@ func (p *proposer[R]) settle(b *batch[R], err error) pendingResult[R] {
 	return p.propose(next)
 }
 
-// end finishes batches that were not applied, or have been.
+// end finishes any unfinished batches with err.
 func (p *proposer[R]) end(err error, batches ...*batch[R]) {
 	for _, b := range batches {
 		if b.finish(Commit{}, err) && IsUnknown(err) {
@@ -74,8 +70,8 @@ func (p *proposer[R]) end(err error, batches ...*batch[R]) {
 	}
 }
 
-// committed is told by the FSM goroutine that it has a batch's entry in its hands, and
-// proposes the next one: its disk write runs beside the application of this one.
+// committed is called when b's entry reaches the FSM. It proposes the next batch, overlapping that
+// write with this apply.
 func (p *proposer[R]) committed(b *batch[R]) {
 	p.mu.Lock()
 	var next *batch[R]
@@ -101,8 +97,8 @@ func (p *proposer[R]) launchBeside(next *batch[R]) {
 	}
 }
 
-// termStartRetry is how soon a TermStart that failed is proposed again; leadership
-// that is really lost is told by raft before that.
+// termStartRetry is the delay before retrying a failed TermStart. raft reports a real loss of
+// leadership sooner.
 const termStartRetry = 20 * time.Millisecond
 
 func (p *proposer[R]) retryLocked(term uint64) {
@@ -112,8 +108,8 @@ func (p *proposer[R]) retryLocked(term uint64) {
 	p.retry = time.AfterFunc(termStartRetry, func() { p.lead(term, 0) })
 }
 
-// lead begins or renews leadership in a term: TermStart goes in front of
-// everything. version is what the binary supports; 0 keeps the one of before.
+// lead starts or renews leadership by queueing a TermStart first. version is the binary's supported
+// version; 0 keeps the previous one.
 func (p *proposer[R]) lead(term uint64, version uint32) {
 	b := newBatch[R](entryTermStart)
 	b.queuedAt = time.Now()
@@ -144,14 +140,15 @@ func (p *proposer[R]) lead(term uint64, version uint32) {
 	p.end(ErrNotLeader, dropped...)
 }
 
-// follow ends leadership: what waits was not proposed. In a cluster it goes to another leader.
+// follow handles loss of leadership. Queued commands are forwarded in a cluster, and otherwise fail
+// as not proposed.
 func (p *proposer[R]) follow() {
 	p.mu.Lock()
 	p.leading = false
 	var dropped []*batch[R]
 	if p.forward != nil {
 		dropped = p.forward.keepOwnLocked()
-		p.startLocked() // nothing is left for raft
+		p.startLocked() // returns nil on a follower
 	} else {
 		dropped = p.dropQueueLocked()
 	}
@@ -162,14 +159,13 @@ func (p *proposer[R]) follow() {
 func (p *proposer[R]) dropQueueLocked() []*batch[R] {
 	dropped := p.queue
 	for _, b := range dropped {
-		b.closed = true // nobody takes a command out any more
+		b.closed = true // prevents withdrawal
 	}
 	p.queue, p.queuedCount, p.queuedBytes = nil, 0, 0
 	return dropped
 }
 
-// shut refuses what comes and what waits. idle is closed when nothing is in
-// flight any more.
+// shut rejects queued and future commands. idle is closed once nothing is in flight.
 func (p *proposer[R]) shut(why error) {
 	p.mu.Lock()
 	if p.closed {
@@ -177,7 +173,7 @@ func (p *proposer[R]) shut(why error) {
 		return
 	}
 	p.closed, p.why = true, why
-	p.notifiers.begin() // Close waits for those whom we notify, also when die has come before it
+	p.notifiers.begin() // Close waits for these notifications, even after a fail-stop
 	defer p.notifiers.end()
 	if p.retry != nil {
 		p.retry.Stop()
@@ -195,8 +191,8 @@ func (p *proposer[R]) shut(why error) {
 	p.end(fmt.Errorf("%w: this node can no longer receive the result", ErrUnknown), lost...)
 }
 
-// die answers everybody after a fail-stop whose exit returned: what is in flight is
-// unknown, and so is what is being applied, since that may never end either.
+// die releases all callers after a fail-stop. Batches in flight or being applied may never finish,
+// so they get ErrUnknown.
 func (p *proposer[R]) die() {
 	p.shut(ErrClosed)
 	p.mu.Lock()

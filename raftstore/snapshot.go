@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// A snapshot is one flat file that holds a Machine at one index, and everything
-// else that a node needs to go on from there. Little endian:
+// A snapshot file holds a Machine's state at one index, with the metadata needed to resume. Little
+// endian:
 //
 //	header   magic "SCRIPIMG" | format u32 | group u32 | index u64 | term u64 |
 //	         configuration index u64 | last stamp i64 ms | active version u32 |
@@ -21,27 +21,24 @@ import (
 //	trailer  0xffffffff u32 | blocks u32 | data bytes u64 | header's crc32c u32 |
 //	         crc32c u32
 //
-// A block's crc covers the header's crc, its length and number: blocks cannot change
-// places unseen, nor can one be left of a snapshot that the file held before. The
-// trailer repeats the header's crc, so that it cannot belong to another file. Only
-// zeros may follow it, where the file was longer before: see snapshotspare.go.
-// Whatever does not verify is ErrCorrupt and never an empty state (R12).
+// A block's CRC also covers its length, its number and the header's CRC, which detects reordered
+// blocks and leftovers in a recycled file. The trailer repeats the header's CRC for the same
+// reason. Only zero padding may follow it; see snapshotspare.go. A verification failure is
+// ErrCorrupt, never an empty state (R12).
 const (
 	snapshotMagic          = "SCRIPIMG"
-	snapshotFormat         = 2 // 1 had no zeros behind the trailer, and blocks that could belong to any snapshot
+	snapshotFormat         = 2 // format 1 has no padding and no header CRC in blocks
 	snapshotFixedHeader    = 8 + 4 + 4 + 8 + 8 + 8 + 8 + 4 + 4
 	snapshotBlockHeader    = 4 + 4 + 4
 	snapshotTrailerMark    = 0xffffffff
 	snapshotTrailerSize    = 4 + 4 + 8 + 4 + 4
 	snapshotConfigBytesMax = 1 << 20
 
-	// snapshotBlockBytesMax is what is written between two chances for others to run:
-	// about 20 µs of copying and summing, far under the 100 µs that a background
-	// loop may take.
+	// snapshotBlockBytesMax is the amount written between yields: about 20 µs of work, against a
+	// 100 µs budget for background loops.
 	snapshotBlockBytesMax = 64 << 10
 )
 
-// snapshotHeader is what a snapshot says about itself.
 type snapshotHeader struct {
 	Group       uint32
 	Index       uint64
@@ -69,8 +66,7 @@ func (h *snapshotHeader) encode() []byte {
 	return binary.LittleEndian.AppendUint32(b, crc32c.Sum(b))
 }
 
-// readSnapshotHeader returns the header and its crc. A format newer than this
-// binary's is ErrBinaryTooOld, told apart from corruption.
+// readSnapshotHeader returns the header and its CRC, or ErrBinaryTooOld for a newer format.
 func readSnapshotHeader(r io.Reader) (h snapshotHeader, crc uint32, err error) {
 	fixed := make([]byte, snapshotFixedHeader)
 	if _, err := io.ReadFull(r, fixed); err != nil {
@@ -107,8 +103,7 @@ func readSnapshotHeader(r io.Reader) (h snapshotHeader, crc uint32, err error) {
 	return h, crc, nil
 }
 
-// corruptSnapshot turns "the file is too short" into ErrCorrupt and keeps real read
-// errors what they are.
+// corruptSnapshot maps EOF to ErrCorrupt and wraps other read errors.
 func corruptSnapshot(what string, err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return fmt.Errorf("%w: snapshot %s is truncated", ErrCorrupt, what)
@@ -123,7 +118,7 @@ type snapshotWriter struct {
 	blocks uint32
 	data   uint64
 	header uint32 // the header's crc
-	seed   []byte // the same, as every block's crc begins with it
+	seed   []byte // the header's CRC, as the seed of block CRCs
 }
 
 func newSnapshotWriter(w io.Writer, h *snapshotHeader) (*snapshotWriter, error) {
@@ -189,12 +184,12 @@ func (w *snapshotWriter) finish() error {
 	return err
 }
 
-// snapshotReader hands out the data of a snapshot and verifies it block by block. It
-// returns io.EOF only behind a trailer that verifies.
+// snapshotReader verifies a snapshot's data block by block. It returns io.EOF only after a valid
+// trailer.
 type snapshotReader struct {
 	r      io.Reader
 	header uint32
-	seed   []byte // nothing in format 1
+	seed   []byte // nil in format 1
 	buf    []byte
 	left   []byte
 	blocks uint32
@@ -202,7 +197,7 @@ type snapshotReader struct {
 	done   bool
 }
 
-// openSnapshot reads the header; the reader continues behind it.
+// openSnapshot reads the header and returns a reader for the data.
 func openSnapshot(r io.Reader) (snapshotHeader, *snapshotReader, error) {
 	h, crc, err := readSnapshotHeader(r)
 	if err != nil {
@@ -271,7 +266,7 @@ func (r *snapshotReader) trailer(head []byte) error {
 	return nil
 }
 
-// rest reads what follows the trailer.
+// rest checks that only zeros follow the trailer.
 func (r *snapshotReader) rest() error {
 	for {
 		n, err := r.r.Read(r.buf)
@@ -287,7 +282,6 @@ func (r *snapshotReader) rest() error {
 	}
 }
 
-// verifySnapshot reads everything.
 func verifySnapshot(r io.Reader) (snapshotHeader, error) {
 	h, body, err := openSnapshot(r)
 	if err != nil {

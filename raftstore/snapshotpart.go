@@ -11,9 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// A snapshot that was interrupted on its way goes on where it was, also after a restart of either
-// node: what has come stays under a name that says of which snapshot it is. The whole is verified as
-// if it had come at once.
+// partSuffix marks a partially received snapshot, so that the transfer can resume even after either
+// node restarts. The completed file is verified in full.
 
 const partSuffix = ".part"
 
@@ -38,7 +37,7 @@ func (s *snapshotStore) heldOf(q *raft.InstallSnapshotRequest) int64 {
 	return min(info.Size(), q.Size)
 }
 
-// skipHeld passes over what a node has of a snapshot. One that does not say has nothing.
+// skipHeld skips the bytes that the node already has, assuming none if the query fails.
 func (t *peerTransport) skipHeld(node string, q *raft.InstallSnapshotRequest, body io.Reader) (from int64, err error) {
 	answer, err := t.peers.ask(t.stop, node, network.Frame{Kind: askHeld, Group: t.group, Body: encodeInstall(q, 0)})
 	if err != nil || len(answer) < 8 {
@@ -51,7 +50,7 @@ func (t *peerTransport) skipHeld(node string, q *raft.InstallSnapshotRequest, bo
 	return io.CopyN(io.Discard, body, from)
 }
 
-// dropParts removes what has come of snapshots other than one that is named.
+// dropParts removes all partial snapshots except the named one.
 func (s *snapshotStore) dropParts(but string) error {
 	names, err := s.fs.List(s.dir)
 	if err != nil {

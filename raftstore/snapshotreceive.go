@@ -10,9 +10,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// receivedSnapshot is a snapshot of another node that is on disk and verifies, under the name of its
-// parts. It is the sink of an install: raft would copy the body while its main
-// loop hears nobody, so it gets a body of one byte, and Close gives the file its name.
+// receivedSnapshot is the sink for a peer's snapshot that is already stored and verified. Copying
+// the body would block raft's main loop, so raft gets a one-byte placeholder and Close renames the
+// file.
 type receivedSnapshot struct {
 	snapshotSink
 	tmp string
@@ -20,8 +20,8 @@ type receivedSnapshot struct {
 
 var _ raft.SnapshotSink = (*receivedSnapshot)(nil)
 
-// receive writes a snapshot to disk and verifies it. body begins at from: what is before that has come
-// already. What comes stays when the rest does not. One is received at a time.
+// receive stores and verifies a snapshot whose body resumes at offset from. It keeps partial data
+// if interrupted. Calls must be serialized.
 func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, from int64) (*receivedSnapshot, error) {
 	name := partName(q)
 	if err := s.dropParts(name); err != nil {
@@ -65,7 +65,6 @@ func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, 
 	return r, nil
 }
 
-// behind writes a file from a place on.
 type behind struct {
 	vfs.File
 	at int64
@@ -77,13 +76,13 @@ func (b *behind) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// copyingReader writes to a file what is read through it, and syncs as a snapshot sink does.
+// copyingReader tees reads into a file, syncing periodically like snapshotSink.
 type copyingReader struct {
 	from            io.Reader
 	file            vfs.File
 	buf             []byte // a vfs.File may scribble on what it is given
 	written, synced int64
-	ended           error // why nothing more comes
+	ended           error // the source's last error
 }
 
 func (c *copyingReader) Read(p []byte) (int, error) {
@@ -105,10 +104,10 @@ func (c *copyingReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Write takes the byte that stands for the body.
+// Write discards the placeholder body.
 func (r *receivedSnapshot) Write(p []byte) (int, error) { return len(p), nil }
 
-// Close returns when the snapshot has its name and is in the books.
+// Close renames and registers the snapshot.
 func (r *receivedSnapshot) Close() error {
 	if r.closed {
 		return nil

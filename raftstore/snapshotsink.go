@@ -11,30 +11,26 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// snapshotSink receives the bytes of one snapshot file and makes it durable.
-//
-// An error before the rename leaves nothing behind and loses nothing: the log is
-// truncated only after Close. From the rename on, what is on disk is unknown after
-// an error, so the process ends.
+// snapshotSink durably writes a snapshot file. An error before the rename is harmless, because the
+// log is truncated only afterward. Later errors leave the disk state unknown and are fatal.
 type snapshotSink struct {
 	store    *snapshotStore
 	file     vfs.File
 	path     string
 	start    time.Time
 	header   snapshotHeader // Stamp and Version are filled in by fsmSnapshot
-	old      int64          // bytes that the file had, all of them to be written over
+	old      int64          // size of the recycled file, all of which must be overwritten
 	snapshot int64          // bytes of the snapshot so far
-	written  int64          // bytes of the file so far: behind the snapshot come zeros
-	synced   int64          // of those written
+	written  int64          // bytes written, including zero padding
+	synced   int64
 	closed   bool
 	durable  func() // called when Close has succeeded
 }
 
 var _ raft.SnapshotSink = (*snapshotSink)(nil)
 
-// snapshotSyncBytes is how much of a snapshot is written before it is synced. Were it
-// left to the end, or only asked for, the log's fsyncs would queue behind hundreds
-// of megabytes.
+// snapshotSyncBytes is the sync interval. Without it, log fsyncs could queue behind hundreds of
+// megabytes.
 const snapshotSyncBytes = 1 << 20
 
 var errClosing = errors.New("group is closing")
@@ -63,7 +59,7 @@ func (k *snapshotSink) put(p []byte) (int, error) {
 	return n, err
 }
 
-// fill writes zeros over what the file had beyond the new snapshot.
+// fill zeroes the rest of a recycled file.
 func (k *snapshotSink) fill() error {
 	for k.written < k.old {
 		// A vfs.File may scribble on what it is given: a new block each time.
@@ -74,7 +70,7 @@ func (k *snapshotSink) fill() error {
 	return nil
 }
 
-// Close returns when the snapshot is durable under its name and in the books.
+// Close syncs, renames and registers the snapshot.
 func (k *snapshotSink) Close() error {
 	if k.closed {
 		return nil

@@ -13,34 +13,32 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// A new snapshot is written over the file of the one that was dropped last: the spare.
-// To free hundreds of megabytes and to allocate them again costs a file system, and
-// on a volume that discards also the device, tens of milliseconds in which the log
-// cannot be synced. To write over blocks that are there costs none of it, and the
-// third file is space that every new snapshot takes anyway.
+// A new snapshot overwrites the last dropped one, the spare. Freeing and reallocating hundreds of
+// megabytes blocks log syncs for tens of milliseconds, especially on volumes that discard.
+// Overwriting avoids that, using space that a new snapshot needs anyway.
 
-// SnapshotFiles is how many snapshots have to be made until nothing is left on disk of
-// what only earlier ones held: those that are kept by default, and the spare.
+// SnapshotFiles is the number of snapshots needed to purge older state from disk: those retained by
+// default, plus the spare.
 const SnapshotFiles = snapshotsKeptMin + 1
 
-const snapshotSpareName = "spare" + snapshotTmpSuffix // a start removes it
+const snapshotSpareName = "spare" + snapshotTmpSuffix // removed at startup
 
 // snapshotSpare is the file that the next snapshot is written over, if there is one.
 type snapshotSpare struct {
 	mu      sync.Mutex   // guards the fields below, and the names of files
-	was     keptSnapshot // the snapshot that the file holds; without bytes there is none
-	readers int          // of snapshots: what they read must not become the spare
+	was     keptSnapshot // the file's contents; zero if there is no spare
+	readers int          // open snapshots, which must not be recycled
 }
 
-// holds returns the snapshot whose file is kept, with no bytes if there is none.
+// holds describes the spare, or returns zero if there is none.
 func (p *snapshotSpare) holds() SnapshotInfo {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.was.SnapshotInfo
 }
 
-// askForRoom is called before a snapshot is made. grown is what the log has got since the
-// last one: the state may have grown by as much.
+// askForRoom requests disk space for the next snapshot. grown, the log growth since the last one,
+// estimates state growth.
 func (s *snapshotStore) askForRoom(grown int64) error {
 	s.spare.mu.Lock()
 	old := s.spare.was.file
@@ -55,8 +53,8 @@ func (s *snapshotStore) askForRoom(grown int64) error {
 	return err
 }
 
-// createSnapshot opens a file to write a snapshot into and says how many old bytes it
-// has. The caller writes at least as many, so that none of them stays.
+// createSnapshot opens a snapshot file and returns its existing size, all of which the caller must
+// overwrite.
 func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err error) {
 	s.spare.mu.Lock()
 	defer s.spare.mu.Unlock()
@@ -68,8 +66,7 @@ func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err 
 				return f, old, nil
 			}
 		}
-		// The state has shrunk, and so shall its files; or reusing went wrong half-way,
-		// and the file has either name.
+		// Either the state has shrunk, or reuse failed and the file may have either name.
 		if err := errors.Join(s.removeIfThere(spare), s.removeIfThere(path)); err != nil {
 			return nil, 0, err
 		}
@@ -86,8 +83,7 @@ func (s *snapshotStore) removeIfThere(path string) error {
 	return nil
 }
 
-// drop takes snapshots that are no longer kept off the disk. The last of them becomes
-// the spare, unless somebody may still read it.
+// drop removes snapshots. The last becomes the spare unless there are open readers.
 func (s *snapshotStore) drop(snapshots []keptSnapshot) error {
 	s.spare.mu.Lock()
 	defer s.spare.mu.Unlock()
@@ -100,11 +96,11 @@ func (s *snapshotStore) drop(snapshots []keptSnapshot) error {
 		}
 		spare := s.fs.PathJoin(s.dir, snapshotSpareName)
 		if err := s.fs.Rename(k.Path, spare); oserror.IsNotExist(err) {
-			continue // an operator was in need of space
+			continue // deleted by an operator
 		} else if err != nil {
 			return fmt.Errorf("make an old snapshot the spare: %w", err)
 		}
-		// Before a byte of it changes: power loss must not bring the old name back.
+		// Sync before overwriting, so that power loss cannot restore the old name.
 		if err := durable.SyncDir(s.fs, s.dir); err != nil {
 			return err
 		}
@@ -114,8 +110,7 @@ func (s *snapshotStore) drop(snapshots []keptSnapshot) error {
 	return nil
 }
 
-// open opens a snapshot to be read. It stays readable, whatever newer ones take its
-// place meanwhile. One that was dropped does not exist.
+// open opens a retained snapshot, which stays readable even if it is later dropped.
 func (s *snapshotStore) open(path string) (io.ReadCloser, error) {
 	s.spare.mu.Lock()
 	defer s.spare.mu.Unlock()

@@ -21,10 +21,10 @@ import (
 // SnapshotInfo describes one durable snapshot.
 type SnapshotInfo struct {
 	Group uint32
-	Index uint64 // the last entry that it holds
+	Index uint64 // last included entry
 	Term  uint64
-	Stamp int64  // replicated time at its moment, unix ms
-	Bytes int64  // its length; after a restart with the zeros that may follow it in the file
+	Stamp int64  // replicated time, Unix ms
+	Bytes int64  // includes zero padding after a restart
 	Path  string // on the host's FS
 }
 
@@ -35,9 +35,8 @@ const (
 	snapshotBadSuffix = ".corrupt"
 )
 
-// snapshotStore is the raft.SnapshotStore of one group: flat files, named
-// <index>-<term>.image, the newest ones kept. A snapshot is durable when its sink's
-// Close has returned: raft and R10 build on that.
+// snapshotStore implements raft.SnapshotStore with files named <index>-<term>.image. raft and R10
+// rely on a snapshot being durable once its sink's Close returns.
 type snapshotStore struct {
 	fs       vfs.FS
 	dir      string
@@ -50,21 +49,21 @@ type snapshotStore struct {
 	met      *groupMetrics
 	now      func() time.Time
 	room     *diskspace.Disk
-	// expect is the Machine's own word on the next snapshot; nil when it has none.
+	// expect is Sized.SnapshotBytes, or nil.
 	expect func() int64
 
-	received atomic.Pointer[receivedSnapshot] // what raft loads now; see install.go
+	received atomic.Pointer[receivedSnapshot] // being installed; see install.go
 
 	use     atomic.Pointer[diskspace.Use] // for the next snapshot
-	failure atomic.Pointer[error]         // of the last one: raft tells its text only
+	failure atomic.Pointer[error]         // the last snapshot's error, which raft flattens to text
 
-	closing atomic.Bool  // a sink that still writes gives up
+	closing atomic.Bool  // aborts active sinks
 	bytes   atomic.Int64 // of the newest snapshot
 	spare   snapshotSpare
 
 	mu   sync.Mutex // guards the fields below
 	kept []keptSnapshot
-	sent []uint64 // indexes of snapshots that are on their way to others
+	sent []uint64 // indexes of snapshots being sent
 }
 
 type keptSnapshot struct {
@@ -79,8 +78,8 @@ func snapshotName(index, term uint64) string {
 	return fmt.Sprintf("%016x-%016x%s", index, term, snapshotSuffix)
 }
 
-// removeUnfinishedSnapshots removes what a crash left of every group, the spare included:
-// on a full disk the log could not be opened beside it.
+// removeUnfinishedSnapshots removes all groups' temporary and spare files, so that the log can open
+// on a full disk.
 func removeUnfinishedSnapshots(fsys vfs.FS, dir string) error {
 	groups, err := fsys.List(dir)
 	if err != nil {
@@ -106,9 +105,8 @@ func removeUnfinishedSnapshots(fsys vfs.FS, dir string) error {
 	return nil
 }
 
-// openSnapshotStore lists and verifies the snapshots, newest first. One that does not
-// verify is put aside under another name, kept for the operator, and counted in
-// corrupt; the caller decides whether the rest is enough.
+// openSnapshotStore verifies the snapshots, newest first. It quarantines and counts corrupt ones;
+// the caller decides whether the rest suffice.
 func openSnapshotStore(s *snapshotStore) (corrupt int, err error) {
 	if err := durable.MakeDir(s.fs, s.dir); err != nil {
 		return 0, fmt.Errorf("open snapshots: %w", err)
@@ -142,8 +140,8 @@ func openSnapshotStore(s *snapshotStore) (corrupt int, err error) {
 	return corrupt, nil
 }
 
-// dropAhead puts a newest snapshot aside that holds more than was kept of the other groups,
-// where there is an older one. The log goes on from that.
+// dropAhead quarantines the newest snapshot if it is later than until, and thus ahead of the other
+// groups, and an older one exists.
 func (s *snapshotStore) dropAhead(until int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -204,7 +202,7 @@ func (s *snapshotStore) infos() []SnapshotInfo {
 	return out
 }
 
-// publishLocked tells the log how far snapshots reach.
+// publishLocked publishes the retained snapshots' indexes to progress.
 func (s *snapshotStore) publishLocked() {
 	var newest, oldest uint64
 	if n := len(s.kept); n > 0 {
@@ -241,8 +239,8 @@ func (k keptSnapshot) meta() *raft.SnapshotMeta {
 	}
 }
 
-// Open returns the whole snapshot: what an install sends is what the receiver stores. Until it is
-// closed the log behind it stays: else a slow receiver would need another snapshot each time.
+// Open returns the raw snapshot file for sending. It pins the subsequent log until closed;
+// otherwise a slow receiver could need snapshots forever.
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	s.mu.Lock()
 	i := slices.IndexFunc(s.kept, func(k keptSnapshot) bool { return snapshotName(k.Index, k.Term) == id })
@@ -302,9 +300,8 @@ func (s *snapshotStore) Create(_ raft.SnapshotVersion, index, term uint64, cfg r
 	}, nil
 }
 
-// add registers a durable snapshot: synced mark, the old ones dropped, the log
-// truncated to the older one that is kept. The order matters: a crash after any
-// step leaves more than needed, never less.
+// add registers a durable snapshot: it updates the synced mark, drops old snapshots, then truncates
+// the log. In this order a crash can only leave extra data.
 func (s *snapshotStore) add(k keptSnapshot) error {
 	if err := s.mark.recordSnapshot(k.Index); err != nil {
 		return err

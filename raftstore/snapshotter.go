@@ -12,8 +12,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Snapshot makes a snapshot now and returns the newest one; where nothing was applied
-// since the last, that one. It waits for other groups' snapshots.
+// Snapshot takes a snapshot, or returns the latest if nothing has been applied since. It waits for
+// other groups' snapshots to finish.
 func (g *Group[R]) Snapshot(ctx context.Context) (SnapshotInfo, error) {
 	select {
 	case g.host.snapshotSlot <- struct{}{}:
@@ -49,14 +49,15 @@ func (g *Group[R]) Snapshot(ctx context.Context) (SnapshotInfo, error) {
 	return k.SnapshotInfo, nil
 }
 
-// A change of the members is applied a moment after it is committed. Until then raft refuses a snapshot, by a text alone.
+// raft rejects a snapshot while a membership change is committed but unapplied. The error is
+// identifiable only by its text.
 const (
 	membersNotApplied = "wait until the configuration entry"
 	membersPause      = 10 * time.Millisecond
 	membersTriesMax   = 500
 )
 
-// askForSnapshot has raft make one, and waits for that moment.
+// askForSnapshot triggers a raft snapshot, retrying while a membership change is unapplied.
 func (g *Group[R]) askForSnapshot(ctx context.Context) error {
 	for tries := 1; ; tries++ {
 		err := g.raft.Snapshot().Error()
@@ -73,15 +74,15 @@ func (g *Group[R]) askForSnapshot(ctx context.Context) error {
 	}
 }
 
-// joinLogPart: a node that joins applies at most one part in so many of a snapshot's length from the log. To load
-// a snapshot takes a tenth of the time.
+// joinLogPart limits a joining node's log replay to this fraction of the snapshot size. Loading a
+// snapshot is ten times faster.
 const joinLogPart = 4
 
-// snapshotFor makes a new snapshot for a node that has applied so much and is to join, if it would have too much to
-// apply behind the newest. While the log still has its first entry the node gets that, and no snapshot.
+// snapshotFor takes a snapshot if a joining node would have too much log to replay after the newest
+// one. It does nothing if the log alone can catch the node up.
 func (g *Group[R]) snapshotFor(ctx context.Context, applied uint64) error {
 	select {
-	case g.joins <- struct{}{}: // of several that join at once the first brings it for all
+	case g.joins <- struct{}{}: // concurrent joins share one snapshot
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-g.stop:
@@ -97,8 +98,7 @@ func (g *Group[R]) snapshotFor(ctx context.Context, applied uint64) error {
 	return err
 }
 
-// openNewSnapshot makes a snapshot and opens its file. Two more snapshots may be made before
-// it is opened and remove it; then it is tried again.
+// openNewSnapshot takes and opens a snapshot, retrying if newer ones evict it first.
 func (g *Group[R]) openNewSnapshot(ctx context.Context) (io.ReadCloser, error) {
 	for {
 		info, err := g.Snapshot(ctx)
@@ -118,7 +118,7 @@ func (g *Group[R]) openNewSnapshot(ctx context.Context) (io.ReadCloser, error) {
 // snapshotRetry is the pause after a snapshot that failed, for example on a full disk.
 const snapshotRetry = 10 * time.Second
 
-// makeSnapshots makes a snapshot whenever enough log has gathered.
+// makeSnapshots takes a snapshot whenever the log reaches the threshold.
 func (g *Group[R]) makeSnapshots() {
 	defer g.loops.Done()
 	ctx, cancel := context.WithCancel(context.Background())

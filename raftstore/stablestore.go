@@ -45,7 +45,6 @@ const (
 	stableVoteCandidate = "LastVoteCand"
 )
 
-// openStableStore reads what is on disk.
 func openStableStore(s *stableStore) error {
 	key := makeKey(s.group, kindTerm, 0)
 	v, err := getSummed(s.db, key, 8)
@@ -84,7 +83,7 @@ func (s *stableStore) SetUint64(key []byte, v uint64) error {
 
 func (s *stableStore) setTermLocked(v uint64) error {
 	if v == s.term {
-		return nil // NewRaft writes back what it has read
+		return nil // NewRaft writes back the term it read
 	}
 	if v < s.term || s.staged != 0 {
 		s.failStop.halt("group %d: term %d after term %d (staged vote %d)", s.group, v, s.term, s.staged)
@@ -113,7 +112,7 @@ func (s *stableStore) Set(key, candidate []byte) error {
 	return nil
 }
 
-// writeLocked stores number | sum | rest, synced, or ends the process.
+// writeLocked durably stores number | checksum | rest, or fail-stops.
 func (s *stableStore) writeLocked(what string, key, number, rest []byte) {
 	s.watch.begin()
 	err := s.write(key, encodeSummed(key, number, rest))
@@ -138,8 +137,7 @@ func (s *stableStore) write(key, value []byte) error {
 	return errors.Join(err, b.Close())
 }
 
-// GetUint64 returns 0 for what was never stored: raft compares a missing key's
-// error with the text "not found", which Pebble's error does not have.
+// GetUint64 returns 0 for an unset key, because raft accepts only the exact error text "not found".
 func (s *stableStore) GetUint64(key []byte) (uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -152,9 +150,8 @@ func (s *stableStore) GetUint64(key []byte) (uint64, error) {
 	return 0, fmt.Errorf("unknown stable key %q", key)
 }
 
-// Get returns nil for what was never stored, which raft reads as "no vote". While
-// a vote's term is staged the candidate of the vote before is not an answer to
-// that term, so it is nil too.
+// Get returns the candidate voted for. It returns nil before the first vote and while a new vote
+// term is staged.
 func (s *stableStore) Get(key []byte) ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -186,7 +183,7 @@ func getSummed(db *pebble.DB, key []byte, numberSize int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = closer.Close() }() // Close of a Get's closer releases a block; it reports nothing that matters here
+	defer func() { _ = closer.Close() }() // only releases a block
 	if len(v) < numberSize+4 {
 		return nil, fmt.Errorf("%w: value of %d bytes", ErrCorrupt, len(v))
 	}

@@ -7,27 +7,26 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// HostStatus is what an operator sees of a host.
+// HostStatus describes a host for monitoring.
 type HostStatus struct {
 	NodeID    string
 	ClusterID string
-	Failed    bool // a fail-stop whose exit returned
+	Failed    bool // the host has fail-stopped
 	WALBytes  uint64
 	DiskBytes uint64 // of the log Pebble
 	Groups    []GroupStatus
 }
 
-// GroupStatus is what an operator sees of a group.
+// GroupStatus describes a group for monitoring.
 type GroupStatus struct {
 	ID    uint32
 	Name  string
 	State string // Leader, Follower, Candidate, Shutdown
 	Ready bool   // it leads, and has applied an entry of its term
-	// Serves tells that requests for the group can be answered here: it leads, or follows a leader
-	// closely. A node that was away does not serve until it has caught up.
+	// Serves is true on a ready leader or a follower that has caught up.
 	Serves bool
-	Leader string // a node's id, as far as this one knows; empty if it knows none
-	// Age is how old what the replica holds may be, where that is known: see Group.Age.
+	Leader string // node ID; empty if unknown
+	// Age is the replica's staleness, if AgeKnown. See Group.Age.
 	Age         time.Duration
 	AgeKnown    bool
 	Members     []MemberStatus
@@ -37,21 +36,21 @@ type GroupStatus struct {
 	CommitIndex uint64
 	Applied     uint64
 	LastStamp   int64
-	// Leapt is how far replicated time went on when the present term began, ms: how
-	// long nobody led, or how far the clock of the new leader is ahead.
+	// Leapt is the jump in replicated time at the start of this term, in ms: the time without a
+	// leader, or the new leader's clock skew.
 	Leapt         int64
 	ActiveVersion uint32
 	QueueCommands int
 	QueueBytes    int
 	LogBytes      int64 // applied since the newest snapshot
 	Snapshots     []SnapshotInfo
-	Spare         SnapshotInfo // no longer kept, its file is for the next snapshot to write over; none without bytes
+	Spare         SnapshotInfo // dropped file awaiting reuse; zero if none
 
 	// Deprecated: Use Snapshots.
 	Images []SnapshotInfo
 }
 
-// Status of the host and its open groups, in the order of their ids.
+// Status returns the status of the host and its open groups, ordered by ID.
 func (h *Host) Status() HostStatus {
 	var m *pebble.Metrics = h.db.Metrics()
 	s := HostStatus{
@@ -66,11 +65,11 @@ func (h *Host) Status() HostStatus {
 	return s
 }
 
-// servedAgeMax: a follower that is further behind makes its clients wait longer than another node
-// would, and one that has heard nothing for so long is cut off.
+// servedAgeMax is the staleness beyond which a follower is partitioned, or too slow to serve
+// clients.
 const servedAgeMax = 5 * time.Second
 
-// Status of the group.
+// Status returns the group's status.
 func (g *Group[R]) Status() GroupStatus {
 	first, _ := g.log.FirstIndex()
 	last, _ := g.log.LastIndex()

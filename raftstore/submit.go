@@ -7,41 +7,36 @@ import (
 	"sync"
 )
 
-// Waiter is told the outcome of a command that was submitted.
+// Waiter receives the outcome of a submitted command.
 type Waiter[R any] interface {
-	// OnResult is called exactly once, with what Propose would have returned, from a
-	// goroutine of the group that has others to tell after this one: it does its own
-	// work and waits for nothing.
+	// OnResult is called exactly once with what Propose would have returned. It shares a goroutine
+	// with other waiters and must not block.
 	OnResult(reply R, c Commit, err error)
 }
 
-// notifyChunk is how many waiters one goroutine tells. Answering is what most of a
-// request's processor time goes into, so an entry's answers are spread over the
-// processors; a goroutine for each would cost as much again as it spreads.
+// notifyChunk is the number of waiters notified per goroutine. Responding dominates a request's CPU
+// time, so it is parallelized, but a goroutine per waiter would double the cost.
 const notifyChunk = 16
 
-// waiting is a submitted command whose waiter has not been told.
 type waiting[R any] struct {
 	slot int
 	ctx  context.Context
 	to   Waiter[R]
 }
 
-// waiters are those who submitted commands of one batch and do not block.
+// waiters holds a batch's Submit callbacks.
 type waiters[R any] struct {
-	// all is appended to under the proposer's lock while the batch is not closed.
-	// Whoever takes waiters out, to notify them, holds mu.
+	// all is appended to under the proposer's lock while the batch is open. Removal requires mu.
 	all []waiting[R]
 	mu  sync.Mutex
-	// stops end the watch over the contexts, of which a batch has few: requests
-	// that arrive together share one.
+	// stops cancels the context watchers. There are few, since requests that arrive together share
+	// a context.
 	stops     []func() bool
 	notifiers *errands
 }
 
-// Submit is Propose for who does not wait: to is told what Propose would have
-// returned. An error means that nothing was submitted, is of the ErrNotProposed
-// family, and is told to nobody else.
+// Submit is an asynchronous Propose that delivers the result to the Waiter. If it returns an error,
+// that wraps ErrNotProposed and the Waiter is not called.
 func (g *Group[R]) Submit(ctx context.Context, cmd []byte, to Waiter[R]) error {
 	if err := g.host.failStop.err(); err != nil {
 		return err
@@ -77,7 +72,7 @@ func (p *proposer[R]) submit(ctx context.Context, cmd []byte, to Waiter[R]) erro
 	return nil
 }
 
-// expire is abandon for those of a batch's waiters whose context has ended.
+// expire abandons the batch's waiters that use ctx, which is done.
 func (p *proposer[R]) expire(ctx context.Context, b *batch[R]) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -93,7 +88,7 @@ func (p *proposer[R]) expire(ctx context.Context, b *batch[R]) {
 	})
 	a.mu.Unlock()
 	if len(late) == 0 {
-		return // all were told
+		return // already notified
 	}
 	err := fmt.Errorf("%w: %w", ErrUnknown, context.Cause(ctx))
 	for _, w := range late {
@@ -116,11 +111,11 @@ func (p *proposer[R]) expire(ctx context.Context, b *batch[R]) {
 	})
 }
 
-// notify hands the batch's outcome to its waiters. The batch has finished.
+// notify delivers a finished batch's outcome to its waiters.
 func (b *batch[R]) notify() {
 	a := &b.waiters
 	if a.notifiers == nil {
-		return // nobody submitted
+		return // no Submit callers
 	}
 	a.mu.Lock()
 	all := a.all

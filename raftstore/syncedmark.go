@@ -15,22 +15,19 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// A synced mark is a small file for each group that says what was known to be on disk.
-// A volume that was restored from an older copy, or a Pebble manifest that lost its end
-// to bit rot (pebble #4560), opens without complaint and has forgotten votes and
-// acknowledged entries. The mark, which names more than the disk has, tells (R11).
+// A synced mark is a per-group file that records what is known to be durable. It detects silently
+// lost votes and entries (R11), as after restoring an old volume or bit rot in a Pebble manifest
+// (pebble #4560).
 //
-// The file lies in floor/ and holds two slots, written in turn, each in its own 4 KiB
-// so that no torn write reaches both:
+// The file, in floor/, has two alternating slots in separate 4 KiB blocks, so a torn write cannot
+// damage both:
 //
 //	magic u32 | version u32 | sequence u64 | group u32 | zero u32 |
 //	term u64 | vote term u64 | newest snapshot u64 | last synced index u64 | crc32c u32
 //
-// It is written only after the sync that it describes, so a crash leaves it below
-// the disk, never above. It costs no fsync on the path of a command: noteSynced and
-// noteTerm only note, and the host writes the file about once a second, at a vote, at
-// a snapshot and at a clean close. Before a suffix of the log is removed the mark is
-// lowered, synced.
+// The mark never runs ahead of the disk: it is written after the sync it describes, and durably
+// lowered before a log suffix is removed. It adds no fsync to commands, being written about once a
+// second and on a vote, snapshot or clean close.
 const (
 	marksDir = "floor"
 
@@ -41,7 +38,6 @@ const (
 	markSlotStep = 4096
 )
 
-// markState is what one slot says.
 type markState struct {
 	Term     uint64
 	VoteTerm uint64
@@ -95,9 +91,8 @@ func openSyncedMark(fs vfs.FS, path string, group uint32) (m *syncedMark, exists
 	return m, true, nil
 }
 
-// create makes the file with its second slot, so that the next write takes the first. It
-// appears under its name only when it is whole, because a file without a valid slot is
-// refused.
+// create creates the file atomically, because one without a valid slot is rejected. It fills the
+// second slot, so the next write uses the first.
 func (m *syncedMark) create(st markState) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -111,11 +106,11 @@ func (m *syncedMark) create(st markState) error {
 	return nil
 }
 
-// noteTerm and noteSynced note what is durable; the next write will say so.
+// noteTerm and noteSynced record durable values for the next write.
 func (m *syncedMark) noteTerm(v uint64)   { m.notedTerm.Store(v) }
 func (m *syncedMark) noteSynced(v uint64) { m.notedSynced.Store(v) }
 
-// recordVote writes at once: a forgotten vote is the worst that a disk can forget.
+// recordVote writes immediately, because a lost vote is the most dangerous loss.
 func (m *syncedMark) recordVote(term uint64) error {
 	return m.update(func(st *markState) { st.VoteTerm = term })
 }
@@ -124,20 +119,18 @@ func (m *syncedMark) recordSnapshot(index uint64) error {
 	return m.update(func(st *markState) { st.Snapshot = max(st.Snapshot, index) })
 }
 
-// lowerSnapshot takes the newest snapshot back, after a newer one did not verify and the
-// log was found to cover it.
+// lowerSnapshot lowers the snapshot index when a newer snapshot is corrupt but the log covers it.
 func (m *syncedMark) lowerSnapshot(index uint64) error {
 	return m.update(func(st *markState) { st.Snapshot = index })
 }
 
-// lowerSynced takes the last synced index back, durable on return, before entries above
-// it are removed.
+// lowerSynced durably lowers the synced index. Call it before removing later entries.
 func (m *syncedMark) lowerSynced(index uint64) error {
 	m.notedSynced.Store(min(index, m.notedSynced.Load()))
 	return m.update(func(*markState) {})
 }
 
-// replace replaces everything, after what the disk has lost was given up.
+// replace overwrites the state after an accepted data loss.
 func (m *syncedMark) replace(st markState) error {
 	m.notedTerm.Store(st.Term)
 	m.notedSynced.Store(st.Synced)

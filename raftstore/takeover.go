@@ -7,10 +7,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// When the process of the leader has ended, its connections say so at once: raft would find
-// out by its timers, in one to two seconds. One voter stands for election without waiting:
-// the one with the smallest id, and each other one a step later, in case those before it are
-// gone too.
+// takeOverStep staggers elections. Connections reveal a leader's exit immediately, whereas raft's
+// timers take one to two seconds. The voter with the smallest ID campaigns at once, and each other
+// one a step later, in case those before it are down too.
 const takeOverStep = 150 * time.Millisecond
 
 // lost implements peerGroup.
@@ -31,13 +30,13 @@ func (g *Group[R]) lost(node string) {
 func (g *Group[R]) takeOver(from string) {
 	turn, voter := g.turnWithout(from)
 	if !voter || !sleep(g.stop, time.Duration(turn)*takeOverStep) || g.raft.State() != raft.Follower || g.Leader() != from {
-		return // somebody was quicker
+		return // another node was first
 	}
 	g.stand("the leader is unavailable, and this node could not start an election immediately")
 }
 
-// turnWithout is this node's place among the voters other than those named: they stand for election one
-// after the other, so that votes are not split.
+// turnWithout returns this node's rank among the voters, excluding those given. Campaigning in rank
+// order avoids split votes.
 func (g *Group[R]) turnWithout(gone ...string) (turn int, voter bool) {
 	others, voter := g.reads.view.others()
 	for _, o := range others {
@@ -54,8 +53,8 @@ func (g *Group[R]) stand(otherwise string) {
 	}
 }
 
-// overtake stands for election after this node has refused its vote to one that has less of the log. That
-// one cannot win, and has ended the term of whoever led: everybody would wait for a timer.
+// overtake campaigns after denying a vote to a candidate whose log is behind. That candidate has
+// deposed the leader but cannot win, so all nodes would otherwise wait for a timeout.
 func (g *Group[R]) overtake(candidate, leader string, term uint64) {
 	if !g.host.peers.begin() {
 		return
@@ -69,9 +68,8 @@ func (g *Group[R]) overtake(candidate, leader string, term uint64) {
 	}()
 }
 
-// missLeader looks for another leader as soon as the one that this node follows has been silent for too
-// long. raft looks only now and then: it would take up to three timeouts. The first to look is elected where
-// the others miss the leader too: see giveWay.
+// missLeader triggers an election as soon as the leader has been silent too long; raft's periodic
+// check can take three timeouts. See also giveWay.
 func (g *Group[R]) missLeader() {
 	defer g.loops.Done()
 	for wait := g.backoff.silence(); sleep(g.stop, wait); {
@@ -89,7 +87,7 @@ func (g *Group[R]) missLeader() {
 	}
 }
 
-// leadAlone has a lone voter elect itself: it has nobody to wait for.
+// leadAlone makes a single voter elect itself immediately.
 func (g *Group[R]) leadAlone() {
 	others, self := g.reads.view.others()
 	if !self || len(others) > 0 || !g.host.peers.begin() {

@@ -8,20 +8,19 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// transferWatch notices a leader that refuses every entry because it takes itself to be
-// handing over leadership. raft can remain so for ever, after a transfer to a node that did
-// not answer, and would go on to be elected (raft #696). The host's watchdog then ends the
-// process.
+// transferWatch detects a stuck leadership transfer, so that the watchdog can exit. After a
+// transfer to an unresponsive node, raft can reject all entries forever yet keep winning elections
+// (raft #696).
 type transferWatch struct {
 	now         func() time.Time
-	first, last atomic.Int64 // refusals in a row, unix ns; 0 when the last entry was not refused
+	first, last atomic.Int64 // span of consecutive rejections, Unix ns; first is 0 if none
 }
 
-// transferPause ends a row: refusals that are further apart belong to two transfers. A new
-// leader proposes its first entry again much sooner (termStartRetry).
+// transferPause is the gap that separates two transfers' rejections. It is far above
+// termStartRetry.
 const transferPause = time.Second
 
-// note is told how each proposed entry has ended.
+// note records a proposal's result.
 func (w *transferWatch) note(err error) {
 	if err == nil && w.first.Load() == 0 {
 		return
@@ -37,7 +36,7 @@ func (w *transferWatch) note(err error) {
 	w.last.Store(now)
 }
 
-// stuck is for how long every entry was refused.
+// stuck returns how long all entries have been rejected.
 func (w *transferWatch) stuck() time.Duration {
 	first := w.first.Load()
 	if first == 0 {

@@ -7,14 +7,12 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// loneTransport is the raft.Transport of a group that has one voter: nobody calls
-// and nobody can be called. The address is the node's id, so that a configuration
-// written today stays valid when addresses are looked up by id.
+// loneTransport is the raft.Transport of a standalone node. Its address is the node ID, so the
+// configuration stays valid in a cluster.
 //
-// SetHeartbeatHandler is a no-op on purpose and must stay one in every transport
-// of this package: the fast path runs appendEntries beside raft's main loop and
-// can stamp an old leader's entry with the new leader's term (raft #695). There is
-// no pipeline either (raft #612).
+// SetHeartbeatHandler must be a no-op in every transport: the fast path races with raft's main loop
+// and can give an old leader's entry the new term (raft #695). Pipelining is also disabled (raft
+// #612).
 type loneTransport struct {
 	id       raft.ServerAddress
 	consumer chan raft.RPC // never fed

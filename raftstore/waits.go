@@ -6,13 +6,11 @@ import (
 	"time"
 )
 
-// The deadlines of callers travel along with the batches that are handed to the leader. One whose
-// callers are all gone before the leader can propose it is not proposed: who sent it is told so, and
-// nothing happened. Callers have been told "unknown" by then, which is right too.
+// Forwarded batches carry their callers' deadline. The leader rejects a batch that expires before
+// it is proposed. Its callers have already received ErrUnknown, which remains correct.
 
-// over returns why nobody waits for a command any more, if so. It goes by the deadline, and not by whether
-// somebody was told of it: a process that stood still runs on before its timers do, and would propose what
-// its client gave up long ago (P5).
+// over returns an error if ctx is done or past its deadline. A paused process can resume before its
+// timers fire, and must not propose a command that its client abandoned (P5).
 func over(ctx context.Context) error {
 	err := ctx.Err()
 	if at, ok := ctx.Deadline(); err == nil && ok && !time.Now().Before(at) {
@@ -24,13 +22,13 @@ func over(ctx context.Context) error {
 	return nil
 }
 
-// waits is how long somebody waits for the answers of a batch.
+// waits tracks the latest deadline among a batch's callers.
 type waits struct {
-	last    time.Time // when the last caller is gone; zero: see endless
-	endless bool      // one caller has no deadline
+	last    time.Time
+	endless bool // one caller has no deadline
 }
 
-// until notes one more caller.
+// until adds a caller's deadline.
 func (w *waits) until(ctx context.Context) {
 	at, ok := ctx.Deadline()
 	if w.endless = w.endless || !ok; at.After(w.last) {
@@ -38,7 +36,7 @@ func (w *waits) until(ctx context.Context) {
 	}
 }
 
-// left is how long it still is, and 0 for ever.
+// left returns the remaining time, or 0 if there is no deadline.
 func (w *waits) left(now time.Time) time.Duration {
 	if w.endless || w.last.IsZero() {
 		return 0
@@ -48,7 +46,7 @@ func (w *waits) left(now time.Time) time.Duration {
 
 var errLate = fmt.Errorf("%w: its callers cancelled before the leader could propose it", ErrWithdrawn)
 
-// lateLocked ends a batch of another node for which nobody waits any more, and reports whether it did.
+// lateLocked fails a forwarded batch if it has expired, and reports whether it did.
 func (f *forwarder[R]) lateLocked(b *batch[R]) bool {
 	if b.tell == nil || b.waits.last.IsZero() || time.Now().Before(b.waits.last) {
 		return false

@@ -9,24 +9,22 @@ import (
 	"github.com/scrip-engine/scrip/internal/guardfs"
 )
 
-// FS is the host's file system for others of the process whose files are on the
-// same disk: an operation of theirs that hangs ends the process too, since what
-// they hold up would wait for ever. They handle failures themselves.
+// FS returns the host's file system for other users of the same disk. A hung operation triggers a
+// fail-stop; errors are left to the caller.
 func (h *Host) FS() vfs.FS { return h.guard.Watch(h.disk) }
 
-// PebbleFS is FS for another Pebble of the process: what Pebble would answer with a
-// panic ends the process as a failed write of the log does.
+// PebbleFS is like FS, for another Pebble instance. Errors that would make Pebble panic trigger a
+// fail-stop.
 func (h *Host) PebbleFS() vfs.FS { return h.fatalFS(guardfs.PebbleDies) }
 
-// fatalFS hands failures to the fail-stop before Pebble sees them: nobody could
-// recover a panic of its goroutines, and the process would end with another code
-// than ours and without a line that names the file.
+// fatalFS routes failures to the fail-stop before Pebble sees them. A panic on its goroutines is
+// unrecoverable, has the wrong exit code and omits the file name.
 func (h *Host) fatalFS(fatal func(guardfs.Op) bool) vfs.FS {
 	return h.guard.Rule(h.emergency, guardfs.Rule{
 		Fatal: fatal,
 		Over:  h.failStop.failed.Load,
 		Fail: func(op guardfs.Op, err error) {
-			if strings.Contains(err.Error(), op.Path) { // an error of package os names it
+			if strings.Contains(err.Error(), op.Path) { // os errors include the path
 				h.failStop.fail("storage: %v", err)
 				return
 			}
@@ -50,14 +48,14 @@ func (h *Host) watchStalls() {
 	}
 }
 
-// lookForStalls ends the process when a write hangs: raft would keep leading and
-// every caller would wait. At half of the limit it warns, once an operation.
+// lookForStalls fail-stops on a hung write, which would otherwise block all callers while raft kept
+// leading. It warns once per operation at half the limit.
 func (h *Host) lookForStalls() {
 	for _, m := range h.members() {
 		if d := m.watch.stalled(); d > h.cfg.StallLimit {
 			h.failStop.fail("group %d: a write of its log has not returned for %v", m.cfg.ID, d)
 		}
-		// A transfer ends within one of these timeouts.
+		// A healthy transfer takes at most one timeout.
 		if m.transfer != nil && m.transfer.stuck() > 3*h.cfg.HeartbeatTimeout {
 			h.failStop.fail("group %d: raft has rejected every entry for %v because a leadership transfer is stuck", m.cfg.ID, m.transfer.stuck())
 		}

@@ -2,32 +2,33 @@ package raftstore
 
 import "sync"
 
-// Waves lets the commands of requests that arrive together go into one log entry. Else the first
-// would find nothing in flight and be written alone, and all others would wait for the disk twice.
-// Whoever has read several requests begins a wave, and ends it when each has submitted what it had
-// to. A command that could be proposed at once waits until the waves of its generation have ended.
-// Those that begin later soon join the next generation, so it does not wait for ever.
+// Waves groups the commands of requests that arrive together into one log entry. Otherwise the
+// first would be written alone and the rest would wait for two syncs.
 //
-// One Waves serves all groups of a host. Its zero value is ready.
+// Begin a wave after reading several requests, and end it once they have submitted their commands.
+// An idle proposer waits for the current generation of waves to end. Later waves join the next
+// generation, which bounds the wait.
+//
+// One Waves serves all of a host's groups. The zero value is ready to use.
 type Waves struct {
 	mu   sync.Mutex // guards the fields below
 	both [2]generation
-	now  int8 // that a new wave joins; those of the other one began before
+	now  int8 // generation that new waves join
 }
 
-// generation are waves that began at about the same time, and what starts when all of them have ended.
+// generation counts open waves and holds the callbacks to run when all have ended.
 type generation struct {
 	open  int
 	start []func()
 }
 
-// Wave is some requests that arrived together. That of the zero value may be ended too.
+// Wave is a set of requests that arrived together. Ending the zero Wave is a no-op.
 type Wave struct {
 	of *Waves
 	in int8
 }
 
-// Begin begins a wave. It must end soon: the commands of others wait for it.
+// Begin starts a wave. End it promptly, because other commands wait for it.
 func (w *Waves) Begin() Wave {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -35,7 +36,7 @@ func (w *Waves) Begin() Wave {
 	return Wave{w, w.now}
 }
 
-// End ends the wave, and starts what waited for it.
+// End ends the wave and releases the commands waiting for it.
 func (v Wave) End() {
 	w := v.of
 	if w == nil {
@@ -54,8 +55,8 @@ func (v Wave) End() {
 	}
 }
 
-// wait has start called when the waves of the newest generation that is under way have ended. It
-// reports false if none is under way.
+// wait schedules start for the end of the newest active generation. It returns false if none is
+// active.
 func (w *Waves) wait(start func()) bool {
 	if w == nil {
 		return false
@@ -74,8 +75,7 @@ func (w *Waves) wait(start func()) bool {
 	return true
 }
 
-// turnLocked lets new waves join the other generation, if somebody waits for this one and the other
-// one is over.
+// turnLocked switches generations if the current one has waiters and the other has ended.
 func (w *Waves) turnLocked() {
 	if len(w.both[w.now].start) > 0 && w.both[1-w.now].open == 0 {
 		w.now = 1 - w.now

@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// counterKey names one counter, packed into two words so that a map hashes it as plain
-// memory: minute since 1970 and project; campaign, cause, key and operation.
+// counterKey packs a counter's identity into two words for fast hashing: Unix minute and project,
+// then campaign, cause, key and operation.
 type counterKey struct{ hi, lo uint64 }
 
 func newCounterKey(minute, project, campaign uint32, key uint16, op Operation) counterKey {
@@ -22,23 +22,22 @@ func (c counterKey) operation() Operation { return Operation(c.lo) }
 
 func (c counterKey) cause() uint8 { return uint8(c.lo >> 24) }
 
-// because is the counter of one cause; c has none.
+// because adds a cause to c, which must have none.
 func (c counterKey) because(cause uint8) counterKey {
 	return counterKey{c.hi, c.lo | uint64(cause)<<24}
 }
 
-// folded is the counter that takes what has no room of its own: the same, with
-// the campaign unknown.
+// folded returns the overflow counter: c with campaign 0.
 func (c counterKey) folded() counterKey { return counterKey{c.hi, c.lo & 0xffffffff} }
 
-// minuteOf is the minute of a time in unix ms, within what a counterKey can carry.
+// minuteOf converts Unix ms to minutes, clamped to 32 bits.
 func minuteOf(ms int64) uint32 { return uint32(min(max(ms/minuteMillis, 0), 1<<32-1)) }
 
-// countMap holds counters by name, with a bound on how many there are.
+// countMap is a bounded set of counters.
 type countMap map[counterKey]uint64
 
-// add counts n under c, or under its fold when there are bound of them already.
-// There are few folds, and so room for as many again.
+// add adds n to c or, once there are bound counters, to its overflow counter. Those may grow the
+// map to twice bound.
 func (m countMap) add(c counterKey, n uint64, bound int) (counted, folded bool) {
 	if len(m) < bound {
 		m[c] += n
@@ -56,7 +55,7 @@ func (m countMap) add(c counterKey, n uint64, bound int) (counted, folded bool) 
 	return true, true
 }
 
-// sorted returns the names in order: by minute first.
+// sorted returns the keys ordered by minute first.
 func (m countMap) sorted() []counterKey {
 	return slices.SortedFunc(maps.Keys(m), func(a, b counterKey) int {
 		return cmp.Or(cmp.Compare(a.hi, b.hi), cmp.Compare(a.lo, b.lo))

@@ -5,8 +5,8 @@ import (
 	"sync"
 )
 
-// counters are the refusals since the last drain. A refusal goes to a stripe that
-// chance chooses, not its campaign: in a storm they are all of one campaign.
+// counters holds declines since the last drain. Stripes are chosen at random, because a burst
+// usually hits one campaign.
 type counters struct {
 	stripe [stripes]stripe
 }
@@ -14,11 +14,11 @@ type counters struct {
 type stripe struct {
 	mu     sync.Mutex
 	counts countMap // guarded by mu
-	spare  countMap // guarded by mu; empty, and changes places with counts
+	spare  countMap // guarded by mu; empty, swapped with counts
 	folded uint64   // guarded by mu; counted under an unknown campaign
-	lost   uint64   // guarded by mu; without room even there
+	lost   uint64   // guarded by mu; dropped at the overflow limit
 
-	_ [64]byte // a stripe does not share a cache line with the next
+	_ [64]byte // prevents false sharing
 }
 
 func newCounters() *counters {
@@ -47,8 +47,8 @@ func (s *stripe) note(counted bool) {
 	}
 }
 
-// drain hands everything over, each refusal once. One caller at a time; those
-// who add wait for the exchange of two maps at the most.
+// drain visits and resets all counts. Calls must be serialized. It blocks writers only for a map
+// swap.
 func (c *counters) drain(take func(counterKey, uint64)) (folded, lost uint64) {
 	for i := range c.stripe {
 		s := &c.stripe[i]

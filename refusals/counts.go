@@ -8,32 +8,30 @@ import (
 	"slices"
 )
 
-// ErrTooManyRows means that the answer has more than ten thousand rows. Nothing
-// is wrong with the counters: ask for a longer step or a shorter range.
+// ErrTooManyRows means that a result exceeds 10,000 rows. Use a longer step or a shorter range.
 var ErrTooManyRows = errors.New("refusals: too many rows")
 
-// CountQuery asks for counters. Empty fields filter nothing, except Project.
+// CountQuery selects counters. Empty fields other than Project match everything.
 type CountQuery struct {
 	Project    uint32
 	Campaign   uint32
-	ByCampaign bool // Campaign filters, also when it is 0
+	ByCampaign bool // filter by Campaign, even if 0
 	Key        string
 	Operation  Operation // 0 is all
-	// ByCause gives each cause of a key its row. A node before v1.2.0 knows none.
+	// ByCause returns one row per key and cause. Nodes before v1.2.0 ignore it.
 	ByCause bool `json:",omitempty"`
 	// From and Until are unix ms, widened to whole minutes; 0 is no bound.
 	From, Until int64
-	// StepMinutes sums up so many minutes to a row, counted from 1970; 0 sums up
-	// the whole range.
+	// StepMinutes is the bucket size, aligned to the Unix epoch; 0 means the whole range.
 	StepMinutes uint32
-	// Days are when the days of a time zone begin, in unix ms, the earliest first. If there are any, each
-	// is a row instead. A node before v1.2.0 does not know them, and sums up days of UTC by StepMinutes.
+	// Days, if set, lists ascending local day boundaries in Unix ms to use as buckets. Nodes before
+	// v1.2.0 ignore it and use StepMinutes.
 	Days []int64 `json:",omitempty"`
 }
 
 // Count is one row.
 type Count struct {
-	Time      int64 // unix ms at which its step begins; 0 for the whole range
+	Time      int64 // bucket start, Unix ms; 0 for the whole range
 	Campaign  uint32
 	Key       string
 	Cause     string `json:",omitempty"`
@@ -41,22 +39,22 @@ type Count struct {
 	N         uint64
 }
 
-// Counts is an answer, ordered by time, campaign, key, operation and cause.
+// Counts is a query result, ordered by time, campaign, key, operation and cause.
 type Counts struct {
 	Rows  []Count
 	Total uint64
-	// AsOf is when it was given, in unix ms: every refusal before it is counted,
-	// but for MayMissSeconds.
+	// AsOf is the query time in Unix ms. All earlier declines are counted, subject to
+	// MayMissSeconds.
 	AsOf int64
-	// Since is the earliest time of which all is kept still.
+	// Since is the earliest fully retained time.
 	Since int64
-	// MayMissSeconds is how much of the range unclean ends may have taken: one
-	// flush interval each. 0 means that every refusal is counted (F2).
+	// MayMissSeconds is the time in the range possibly lost to crashes, one flush interval each. 0
+	// means that the counts are exact (F2).
 	MayMissSeconds int64
 }
 
-// Counts reads counters, those not yet on disk included (F1). The error is
-// ErrTooManyRows, or one of reading.
+// Counts queries the counters, including unflushed ones (F1). It returns ErrTooManyRows or a read
+// error.
 func (r *Recorder) Counts(q *CountQuery) (*Counts, error) {
 	for range readTriesMax {
 		out, err := r.store.counts(q, r.clock.UnixMilli())
@@ -88,15 +86,15 @@ func (s *store) counts(q *CountQuery, now int64) (*Counts, error) {
 	return out, nil
 }
 
-// order is by the text of the keys. A countMap is by their numbers.
+// order sorts by key text, unlike countMap.sorted.
 func (s *store) order(a, b counterKey) int {
 	return cmp.Or(cmp.Compare(a.minute(), b.minute()), cmp.Compare(a.campaign(), b.campaign()),
 		cmp.Compare(s.names.texts[a.key()], s.names.texts[b.key()]), cmp.Compare(a.operation(), b.operation()),
 		cmp.Compare(causes[a.cause()], causes[b.cause()]))
 }
 
-// begin sums up what is in memory and returns which files have the rest: one
-// instant, because nothing moves from memory to a file under the lock.
+// begin aggregates the in-memory counters and returns the files to read. The lock makes the two
+// consistent.
 func (s *store) begin(sum *summing, out *Counts) (files []uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -120,7 +118,7 @@ func (s *store) begin(sum *summing, out *Counts) (files []uint64) {
 	return files
 }
 
-// summing is a query on its way through the counters.
+// summing accumulates a query's rows.
 type summing struct {
 	q           *CountQuery
 	store       *store

@@ -1,48 +1,30 @@
-// Package refusals remembers what was refused, on the node that refused it. A
-// refusal leaves no record in a journal and no receipt: it changes nothing, and a
-// storm of them must cost no log. But support asks why a customer was refused,
-// and a merchant asks how often.
+// Package refusals records declined redemptions and validations on the node that declined them, for
+// support and reporting. Declines have no journal record or receipt, so a burst of them costs no
+// log writes.
 //
-// Two things are kept. Counters, by minute, project, campaign, operation,
-// error key and cause, live on disk for RetentionDays. The newest Config.Records refusals
-// of redemptions are kept whole in memory, in a ring; those of codes that do not exist
-// in one of their own, so that who guesses codes does not push the others out.
+// Counters by minute, project, campaign, operation, error key and cause are stored on disk for
+// RetentionDays. The latest Config.Records declined redemptions are held in an in-memory ring
+// buffer. Unknown codes use a separate ring, so that brute-force attempts cannot evict other
+// records.
 //
 // # Invariants
 //
-//	F1  A counter is exact: after Note has returned, every Counts sees it once,
-//	    whatever is flushed, finished or read at the same time.
-//	F2  A crash takes at most what was noted in the last flush interval, and no
-//	    flush is counted twice. The answer tells: each end that was not a clean
-//	    one leaves a gap, and Counts says how many seconds of gaps lie in the
-//	    range that was asked for. Where writing fails the interval grows until it
-//	    succeeds again; scrip_refusals_flush_failures_total shows that.
-//	F3  Note takes no lock that more than a few other callers can wait for, writes no
-//	    file and keeps no string of its argument.
-//	F4  A file is appended to whole blocks with checksums, or replaced as a whole
-//	    by rename. A failed write makes the file suspect: it is replaced from
-//	    memory, which holds all of it.
-//	F5  Of a code its last four characters are kept, if it has at least twice as
-//	    many. Of a customer, the id.
+//	F1 Counts are exact: once Note returns, every Counts call includes the decline once,
+//	   regardless of concurrent flushes and reads.
+//	F2 A crash loses at most one flush interval, and no flush is counted twice. Each unclean
+//	   shutdown leaves a gap, which Counts reports in seconds. Failed writes extend the
+//	   interval; see scrip_refusals_flush_failures_total.
+//	F3 Note takes only finely striped locks, does no I/O and retains no argument strings.
+//	F4 Files are extended by whole checksummed blocks or replaced by rename. After a failed
+//	   write, the file is rewritten from memory.
+//	F5 Only a code's last four characters are stored, and only if it has at least eight.
+//	   Customers are stored by ID only.
 //
-// # Files
+// # Limits (P10)
 //
-//	refusals.go    the Recorder: Open, Note, Close; refusal.go what it notes
-//	ring.go        the newest refusals, in memory
-//	counters.go    the counts since the last flush; counterkey.go what is counted apart
-//	store.go       the counts in memory and on disk; load.go reads them at the start
-//	segment.go     the format of the files
-//	counts.go      answers how many; sum.go of several nodes; limits.go, metrics.go
+// limits.go bounds counters, files, gaps, the ring and result rows. Declines beyond the counter
+// limit are counted under campaign 0.
 //
-// # What is bounded (P10)
-//
-// The distinct counters of one interval and of one segment, the files, the gaps,
-// the ring, the rows of an answer: limits.go. Over the bound of distinct counters
-// a refusal is counted under campaign 0, never dropped.
-//
-// # What it refuses to do
-//
-// It is no audit log: what may be lost for a second is no evidence. A Recorder
-// speaks for one node; Sum adds up what several have counted. A disk that is full or fails costs counters, never the
-// process.
+// This is not an audit log, since it can lose a second of data. A [Recorder] covers one node, and
+// [Sum] merges several. A full or failing disk loses counters but never stops the process.
 package refusals

@@ -2,58 +2,50 @@ package refusals
 
 import "time"
 
-// Bounds of the package (P10).
+// Limits (P10).
 const (
-	// RetentionDays covers "this month against the last" with a few days to ask.
+	// RetentionDays covers a month, with a few days to spare for reporting.
 	RetentionDays = 35
-	// DefaultRecords is a minute of a busy day, or some seconds of a storm, in
-	// 5 MB.
+	// DefaultRecords holds a busy minute, or seconds of a burst, in 5 MB.
 	DefaultRecords = 10_000
-	// guessedShare: the ring of codes that do not exist is a quarter of the other. What
-	// it has to show is one customer's typing errors.
+	// guessedShare makes the unknown-code ring a quarter of the main one, enough to show a
+	// customer's typos.
 	guessedShare = 4
-	// FlushInterval is how often counters are written: what a crash may take. At
-	// one small fsync a second it is lost in those of the log.
+	// FlushInterval bounds what a crash can lose. One small fsync per second is negligible next to
+	// the log's.
 	FlushInterval = time.Second
 
 	// recordsMax keeps a scan of the ring in the tens of milliseconds.
 	recordsMax = 1_000_000
 
-	// stripes of the counters: a storm on every core of a large machine meets
-	// itself on one of them now and then.
+	// stripes keeps contention low even with every core recording.
 	stripes = 16
-	// stripeCountersMax bounds the distinct counters of a stripe between two flushes:
-	// five hundred campaigns, each refusing for four reasons at once.
+	// stripeCountersMax limits a stripe's counters between flushes: 500 campaigns with four reasons
+	// each.
 	stripeCountersMax = 2048
 
-	// segmentCountersMax bounds the distinct counters of the segment in memory, in
-	// about 6 MB. Above half of it the segment is finished.
+	// segmentCountersMax limits the in-memory segment to about 6 MB. It is rotated at half this
+	// count.
 	segmentCountersMax = 64 << 10
-	// segmentBytesMax is when a segment that is appended to every second is written
-	// anew without its repetitions.
+	// segmentBytesMax is the file size at which a segment is compacted and rotated.
 	segmentBytesMax = 4 << 20
-	// segmentMinutesMax is how much time a segment spans: what retention removes at
-	// once.
+	// segmentMinutesMax is a segment's time span, and thus the granularity of retention.
 	segmentMinutesMax = 24 * 60
-	// segmentReadBytesMax bounds what is read of one file: several times what is
-	// written, in case a later version writes more.
+	// segmentReadBytesMax limits reads, with headroom for files from later versions.
 	segmentReadBytesMax = 32 << 20
-	// diskBytesMax bounds all files: eight million counters of 8 bytes, which is
-	// 35 days with 160 different refusals in every minute.
+	// diskBytesMax fits eight million 8-byte counters: 160 per minute for 35 days.
 	diskBytesMax = 64 << 20
 	// blockCountersMax keeps a block, the unit of a checksum, below 128 KiB.
 	blockCountersMax = 4096
-	// gapsMax: a process that ends uncleanly every hour for a month.
+	// gapsMax allows for a crash every hour for a month.
 	gapsMax = 1000
 
-	// rowsMax bounds an answer of Counts: a day by minute with seven reasons.
+	// rowsMax fits about a day by minute with seven reasons.
 	rowsMax = 10_000
-	// readTriesMax: a query begins again when retention took a file away under it,
-	// which happens once a day.
+	// readTriesMax limits retries when daily retention deletes a file during a query.
 	readTriesMax = 5
 
-	// Texts of a record. Tail is four characters of up to four bytes; the others are
-	// as long as requests may have them.
+	// Record string limits. The tail is four runes; the others match the request limits.
 	tailBytesMax      = 16
 	orderBytesMax     = 255
 	requestIDBytesMax = 128

@@ -18,7 +18,7 @@ func (s *store) path(number uint64) string {
 	return s.fs.PathJoin(s.dir, fmt.Sprintf("%08d%s", number, fileSuffix))
 }
 
-// open reads what is there, once, and begins to write where the last run ended.
+// open loads the segments and resumes the last one.
 func (s *store) open(now int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -68,14 +68,13 @@ func (s *store) list() (numbers []uint64, err error) {
 	return numbers, nil
 }
 
-// read returns a segment's file. Bytes beyond the bound are not ours: they read as
-// damage.
+// read returns a segment's bytes. An oversized file is cut short and so reads as corrupt.
 func (s *store) read(number uint64) ([]byte, error) {
 	return durable.ReadFileStart(s.fs, s.path(number), segmentReadBytesMax)
 }
 
-// openFinishedLocked reads a file of the past. One that is damaged is replaced by
-// what could be read of it, and the time it covers becomes a gap.
+// openFinishedLocked loads a finished segment. A corrupt one is rewritten with its readable
+// records, and its time range becomes a gap.
 func (s *store) openFinishedLocked(number uint64, now int64) error {
 	b, err := s.read(number)
 	if err != nil {
@@ -91,7 +90,7 @@ func (s *store) openFinishedLocked(number uint64, now int64) error {
 	}
 	s.log.Warn("refusals: a file is damaged; keeping its readable records", "file", s.path(number))
 	gap := Gap{From: int64(g.min) * minuteMillis, Until: (int64(g.max) + 1) * minuteMillis}
-	if g.max == 0 { // not even the beginning can be read
+	if g.max == 0 { // the header is unreadable too
 		gap = Gap{From: int64(s.completeSince) * minuteMillis, Until: now}
 		if n := len(s.finished); n > 0 {
 			gap.From = int64(s.finished[n-1].max) * minuteMillis
@@ -108,9 +107,8 @@ func (s *store) openFinishedLocked(number uint64, now int64) error {
 	return nil
 }
 
-// openLastLocked reads the file that was written to last and goes on with it. An
-// end without the mark of a clean one is a gap: the flush under way is lost, and
-// what had not been flushed.
+// openLastLocked resumes the last segment. It records a gap if the clean shutdown marker is
+// missing.
 func (s *store) openLastLocked(number uint64, now int64) error {
 	b, err := s.read(number)
 	if err != nil {
@@ -128,15 +126,15 @@ func (s *store) openLastLocked(number uint64, now int64) error {
 	return nil
 }
 
-// beginLocked makes the present segment's file. A disk that is too full for it
-// does not keep the node from starting: the next flush tries again.
+// beginLocked creates the current segment's file. A failure does not block startup; the next flush
+// retries.
 func (s *store) beginLocked(now int64) {
 	if err := s.rewriteLocked(now, &head{completeSince: s.completeSince, gaps: s.gaps}); err != nil {
 		s.log.Warn("decline counters are not written yet; buffering in memory", "error", err)
 	}
 }
 
-// gapLocked notes a gap; of too many the oldest two become one.
+// gapLocked records a gap, merging the oldest two at the limit.
 func (s *store) gapLocked(g Gap) {
 	s.gaps = append(s.gaps, g)
 	if len(s.gaps) > gapsMax {
@@ -146,8 +144,8 @@ func (s *store) gapLocked(g Gap) {
 	}
 }
 
-// into returns what adds decoded counters to m. The table of keys grows by what
-// other versions wrote: Open is the one time when it may.
+// into returns a callback that adds decoded counters to m. It interns keys from other versions,
+// which is safe only during Open.
 func (s *store) into(m countMap) func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
 	return func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
 		key, cause := splitKey(key)

@@ -7,7 +7,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// metrics of a recorder. They are brought up to date by the flush, not by Note.
+// metrics is updated on flush, not by Note.
 type metrics struct {
 	notedTotal             *prometheus.CounterVec
 	redemptions, validates prometheus.Counter
@@ -32,8 +32,7 @@ func newMetrics(r *Recorder) *metrics {
 		lost:   counter("lost_total", "Declines lost at the limit of distinct counters and not counted elsewhere."),
 		flushSeconds: prometheus.NewHistogram(prometheus.HistogramOpts{Namespace: "scrip", Subsystem: "refusals",
 			Name: "flush_seconds", Help: "Seconds that one flush of the counters took.",
-			// From a small fsync on a fast disk to the stall after which the log itself
-			// gives up.
+			// From a fast fsync to about the log's stall limit.
 			Buckets: prometheus.ExponentialBuckets(100e-6, 2, 17)}),
 		failures:  counter("flush_failures_total", "Failures to flush; the counters stay in memory until one succeeds."),
 		diskBytes: prometheus.NewGauge(prometheus.GaugeOpts(opts("disk_bytes", "Bytes of the counters' files."))),
@@ -67,7 +66,6 @@ func (m *metrics) noted(op Operation, n uint64) {
 	}
 }
 
-// overflowed counts what found no counter of its own.
 func (m *metrics) overflowed(folded, lost uint64) {
 	m.folded.Add(float64(folded))
 	m.lost.Add(float64(lost))

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Operation is what was refused. The numbers are on disk: never renumber.
+// Operation is the kind of request declined. The values are persisted; never renumber them.
 type Operation uint8
 
 // The operations. Only redemptions are kept in the ring.
@@ -29,36 +29,36 @@ func (o Operation) String() string {
 	return "other"
 }
 
-// Refusal is what Note is told. No string of it is kept.
+// Refusal describes a decline for Note, which does not retain its strings.
 type Refusal struct {
 	Time      int64 // unix ms; 0 means now
 	Operation Operation
-	Key       string // of the error; one that wire does not know counts as "other"
+	Key       string // error key; counted as "other" if unknown
 	Project   uint32 // catalog ordinals; campaign 0 is none or unknown
 	Campaign  uint32
-	// Code is the text that was asked for. Its last four characters are kept (F5).
+	// Code is the requested code. Only its last four characters are stored (F5).
 	Code string
-	// CodeHash is a keyed hash of the whole code, by which it is found; 0 for none.
+	// CodeHash is a keyed hash of the whole code, for lookups; 0 if none.
 	CodeHash uint64
 	Voucher  coupon.ID // with Seq 0 where no voucher was found
-	Customer coupon.ID // zero for nobody, or one who is not known yet
-	// Order is the source id of the order, RequestID the trace id. Both are
-	// cut to the length that a request may have.
+	Customer coupon.ID // zero if anonymous or unknown
+	// Order is the order's source ID, and RequestID the trace ID. Both are truncated to the request
+	// limits.
 	Order     string
 	RequestID string
 	// Scope is which limit was reached: a wire.Scope value, or empty.
 	Scope string
-	// Cause tells refusals of one key apart: one of causes, or empty.
+	// Cause optionally refines Key with a wire cause or scope.
 	Cause string
-	// Rule is the catalog's ordinal of the validation rule that refused; 0 for none.
+	// Rule is the catalog ordinal of the failed validation rule, or 0.
 	Rule uint32
-	// Branch is the catalog's ordinal of the branch in which it was asked for; 0 for none.
+	// Branch is the catalog ordinal of the store, or 0.
 	Branch uint32
 }
 
-// Record is a refusal as the ring kept it.
+// Record is a decline read from the ring.
 type Record struct {
-	Ticket    uint64 // counts the refusals of redemptions since Open, from 1
+	Ticket    uint64 // sequence number since Open, from 1
 	Time      int64  // unix ms
 	Key       string
 	Project   uint32
@@ -74,7 +74,7 @@ type Record struct {
 	Branch    uint32
 }
 
-// scopes are wire's, by the number that the ring keeps.
+// scopes maps the ring's scope numbers to wire values.
 var scopes = [...]string{"", wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign,
 	wire.ScopePerCampaign, wire.ScopePerIdentifier, wire.ScopeSessionsPerCustomer, wire.ScopePerBranch}
 
@@ -87,29 +87,28 @@ func scopeNumber(scope string) uint8 {
 	return 0
 }
 
-// causes are wire's, by their numbers in memory. Files carry the text. They are few, and so are the counters that they add.
+// causes maps in-memory numbers to wire values; files store the text. There are few, so they add
+// few counters.
 var causes = [...]string{"", wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign,
 	wire.ScopePerCampaign, wire.ScopePerIdentifier, wire.ScopeSessionsPerCustomer, wire.ScopePerBranch,
 	wire.CauseLeastAmount, wire.CauseLeastQuantity, wire.CauseTooMuch, wire.CauseGoodsMissing, wire.CauseGoodsExcluded, wire.CauseRule, wire.CauseFirstOrder,
 	wire.CauseOtherHolder, wire.CauseCodeOff, wire.CauseCodeNotBegun, wire.CauseCodeEnded, wire.CausePaused}
 
-// causeNumber returns 0, which is none, for what is not known.
+// causeNumber returns 0 for an empty or unknown cause.
 func causeNumber(cause string) uint8 { return uint8(max(0, slices.Index(causes[:], cause))) }
 
-// causeSign stands in a file between the text of a key and that of its cause.
+// causeSign separates key and cause in files.
 const causeSign = "/"
 
-// splitKey reads the text of a key in a file.
 func splitKey(text []byte) (key []byte, cause uint8) {
 	key, after, _ := bytes.Cut(text, []byte(causeSign))
 	return key, causeNumber(string(after))
 }
 
-// tailChars is what may be shown of a code: enough to recognise one that is
-// known, too little to redeem it.
+// tailChars is enough to recognize a code but not to redeem it.
 const tailChars = 4
 
-// TailOf returns the last characters of a code that has twice as many.
+// TailOf returns a code's last four characters, or "" if it has fewer than eight.
 func TailOf(code string) string {
 	if len(code) < 2*tailChars || utf8.RuneCountInString(code) < 2*tailChars {
 		return ""
@@ -122,11 +121,11 @@ func TailOf(code string) string {
 	return code[at:]
 }
 
-// other is the key of what wire does not know.
+// other replaces unknown error keys.
 const other = "other"
 
-// names number the error keys in memory. Files carry the text, because the
-// table of keys grows from version to version. It does not change after Open.
+// names interns error keys and is immutable after Open. Files store the text, because the set of
+// keys varies by version.
 type names struct {
 	texts   []string
 	numbers map[string]uint16
@@ -141,8 +140,7 @@ func newNames() *names {
 	return n
 }
 
-// namesMax is far above any version's table of keys; what a file has beyond it
-// counts as other.
+// namesMax is far above any version's key count. Excess keys count as "other".
 const namesMax = 4096
 
 func (n *names) add(text string) uint16 {
@@ -158,5 +156,5 @@ func (n *names) add(text string) uint16 {
 	return i
 }
 
-// number returns 0, which is other, for what is not known.
+// number returns 0, meaning "other", for an unknown key.
 func (n *names) number(text string) uint16 { return n.numbers[text] }

@@ -15,23 +15,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Config of a Recorder. FS and Dir are required.
+// Config configures a Recorder. FS and Dir are required.
 type Config struct {
-	// FS carries every byte. Dir is the package's own; one process at a time.
+	// FS and Dir locate the counter files. The Recorder needs exclusive use of Dir.
 	FS  vfs.FS
 	Dir string
-	// Clock dates refusals, flushes and what is too old; nil is the machine's.
+	// Clock supplies timestamps. Nil means the system clock.
 	Clock  clock.Clock
 	Logger *slog.Logger
-	// Registerer gets the metrics; nil keeps none of them reachable.
+	// Registerer receives the metrics. It may be nil.
 	Registerer prometheus.Registerer
-	// Records is the size of the ring; 0 is DefaultRecords. That of codes which do not
-	// exist has a quarter of it.
+	// Records is the ring's size; 0 means DefaultRecords. The unknown-code ring is a quarter of it.
 	Records int
 }
 
-// Recorder notes refusals. Its methods may be called from any number of
-// goroutines.
+// Recorder records declines. It is safe for concurrent use.
 type Recorder struct {
 	clock    clock.Clock
 	log      *slog.Logger
@@ -43,12 +41,12 @@ type Recorder struct {
 
 	stop    context.CancelFunc
 	work    sync.WaitGroup
-	failing atomic.Bool // the last flush failed; said in the log once
+	failing atomic.Bool // the last flush failed; logged once
 	closing sync.Once
 	err     error // of Close
 }
 
-// Open reads the counters in Dir, or begins there, and starts to flush.
+// Open loads or creates the counters in Dir and starts flushing periodically.
 func Open(cfg Config) (*Recorder, error) {
 	r, err := newRecorder(cfg)
 	if err != nil {
@@ -89,8 +87,7 @@ func newRecorder(cfg Config) (*Recorder, error) {
 	return r, nil
 }
 
-// Note counts a refusal and, for a redemption, keeps it in the ring. It never
-// waits for a file and never fails.
+// Note counts a decline and, for a redemption, adds it to the ring. It never blocks on I/O.
 func (r *Recorder) Note(n Refusal) {
 	if n.Time == 0 {
 		n.Time = r.clock.UnixMilli()
@@ -102,8 +99,7 @@ func (r *Recorder) Note(n Refusal) {
 	}
 }
 
-// Opened is since when the ring is filled, in unix ms. Tickets of another run
-// mean nothing in this one.
+// Opened returns when recording began, in Unix ms. Tickets are valid only within one run.
 func (r *Recorder) Opened() int64 { return r.opened }
 
 func (r *Recorder) flushEvery(ctx context.Context, every time.Duration) {
@@ -119,8 +115,7 @@ func (r *Recorder) flushEvery(ctx context.Context, every time.Duration) {
 	}
 }
 
-// flush writes what was noted. A failure is tried again at the next tick, as long
-// as it takes.
+// flush persists the counters. Failures are retried on every tick.
 func (r *Recorder) flush() {
 	began := time.Now()
 	err := r.store.flush(r.clock.UnixMilli())
@@ -133,7 +128,7 @@ func (r *Recorder) flush() {
 	}
 }
 
-// Close flushes for the last time. Refusals that are noted afterwards are lost.
+// Close flushes and stops the Recorder. Later declines are lost.
 func (r *Recorder) Close() error {
 	r.closing.Do(func() {
 		r.stop()

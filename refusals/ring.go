@@ -11,18 +11,16 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// ring holds the newest refusals. A writer takes a turn and fills the slot that
-// belongs to it; two meet in a slot only when one has gone round the whole ring
-// meanwhile. Slots hold no pointers, so that the collector does not look at them.
+// ring holds recent declines. Writers claim slots in turn and contend only after a full wraparound.
+// Slots are pointer-free, so the GC skips them.
 type ring struct {
-	next  atomic.Uint64 // turns given out
+	next  atomic.Uint64 // turns claimed
 	slots []slot
 }
 
-// rings are those of one recorder. Codes that do not exist have a ring of their own:
-// who guesses codes would push out within a second what support is asked about.
+// rings separates unknown codes, so that brute-force attempts cannot evict other declines.
 type rings struct {
-	tickets atomic.Uint64 // given out; they order the records of all rings
+	tickets atomic.Uint64 // orders records across both rings
 	unknown uint16        // the key of a code that does not exist
 	guessed *ring
 	others  *ring
@@ -59,7 +57,7 @@ type slot struct {
 	key      uint16
 	scope    uint8
 	cause    uint8
-	tail     uint8 // lengths of the texts, which lie in text one after the other
+	tail     uint8 // lengths of the strings packed in text
 	order    uint8
 	request  uint8
 	text     [tailBytesMax + orderBytesMax + requestIDBytesMax]byte
@@ -71,7 +69,7 @@ func (r *ring) put(n *Refusal, key uint16, ticket uint64) {
 	turn := r.next.Add(1)
 	s := &r.slots[(turn-1)%uint64(len(r.slots))]
 	s.mu.Lock()
-	if turn > s.turn { // else a later one was faster
+	if turn > s.turn { // otherwise a later writer got here first
 		s.turn, s.ticket = turn, ticket
 		s.fill(n, key)
 	}
@@ -105,13 +103,12 @@ func (s *slot) read(ticket uint64, names *names) (rec Record, ok bool) {
 	}, true
 }
 
-// found is a record that matches a question.
 type found struct {
 	ticket uint64
 	slot   *slot
 }
 
-// find adds the records that match. It holds up a refusal for the look at one slot.
+// find appends matching records, locking one slot at a time.
 func (r *ring) find(matches func(*slot) bool, to []found) []found {
 	for i := range r.slots {
 		s := &r.slots[i]
@@ -128,15 +125,15 @@ func (r *ring) dropped() uint64 {
 	return max(r.next.Load(), uint64(len(r.slots))) - uint64(len(r.slots))
 }
 
-// RecentQuery filters the ring. Empty fields filter nothing, except Project.
+// RecentQuery filters recent declines. Empty fields other than Project match everything.
 type RecentQuery struct {
 	Project    uint32
 	Campaign   uint32
-	ByCampaign bool // Campaign filters, also when it is 0
+	ByCampaign bool // filter by Campaign, even if 0
 	Key        string
-	Code       string // a code, of which the last four characters count, or these alone
-	// CodeHash and Voucher name a whole code, however short. What Code, or one of them, has
-	// matches; 0 and Seq 0 name none.
+	Code       string // a code or its last four characters; matched by those
+	// CodeHash and Voucher identify a code of any length, unless zero. A record matches if any of
+	// Code, CodeHash and Voucher does.
 	CodeHash  uint64
 	Voucher   coupon.ID
 	Customer  coupon.ID
@@ -144,23 +141,22 @@ type RecentQuery struct {
 	RequestID string
 	From      int64 // unix ms, inclusive
 	Until     int64 // exclusive; 0 is no bound
-	// Before continues a list: only tickets below it. 0 begins at the newest.
+	// Before is a cursor that selects lower tickets. 0 starts at the newest.
 	Before uint64
 	Limit  int
 }
 
-// Recent is an answer from the ring, the newest refusal first.
+// Recent is a page of declines, newest first.
 type Recent struct {
 	Records []Record
-	// Total counts what matches in the whole ring, as it was passed.
+	// Total counts all matches seen during the scan.
 	Total int
 	More  bool
-	// Dropped counts refusals since Open that are not in the ring any more, of all
-	// projects.
+	// Dropped counts records overwritten since Open, across all projects.
 	Dropped uint64
 }
 
-// Recent reads the rings. It holds up a refusal for the copy of one slot at most.
+// Recent queries recent declines, locking one slot at a time.
 func (r *Recorder) Recent(q *RecentQuery) Recent {
 	out := Recent{Dropped: r.rings.dropped()}
 	key := r.names.number(q.Key)
@@ -172,7 +168,7 @@ func (r *Recorder) Recent(q *RecentQuery) Recent {
 		tail = TailOf(q.Code)
 	}
 	if q.Code != "" && tail == "" && q.CodeHash == 0 && q.Voucher.Seq == 0 {
-		return out // of so short a code no text is kept
+		return out // short codes have no stored tail
 	}
 	match := func(s *slot) bool { return q.matches(s, key, tail) }
 	all := r.rings.guessed.find(match, r.rings.others.find(match, nil))

@@ -9,17 +9,13 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// A segment file is a row of blocks:
+// A segment file is a sequence of little-endian blocks:
 //
-//	length u32 | CRC32C u32 of the payload | payload
+//	block    length u32 | CRC32C u32 of the payload | payload
+//	payload  version u8 | kind u8 | stamp varint | body
 //
-// with everything little-endian, and a payload of
-//
-//	version u8 | kind u8 | stamp varint | body
-//
-// A block of counters carries the texts of the keys that it uses, each with its cause if it has one, so that it can
-// be read alone. Its rows are in order, each minute told as the step from the one
-// before it.
+// A counter block includes its key and cause strings, so it is self-contained. Its rows are sorted,
+// with delta-encoded minutes.
 const (
 	blockVersion   = 1
 	blockHeadBytes = 8
@@ -28,12 +24,11 @@ const (
 type blockKind uint8
 
 const (
-	kindHead   blockKind = 1 // what is known when the file begins
-	kindCounts blockKind = 2 // counters to be added up
-	kindClosed blockKind = 3 // a clean end
+	kindHead   blockKind = 1 // file header
+	kindCounts blockKind = 2 // counter increments
+	kindClosed blockKind = 3 // clean shutdown marker
 )
 
-// errDamaged means that a file does not go on as one of ours does.
 var errDamaged = errors.New("refusals: damaged block")
 
 // head begins every file.
@@ -43,10 +38,10 @@ type head struct {
 	gaps          []Gap
 }
 
-// Gap is a time in which an unclean end may have taken counters with it.
+// Gap is a period in which a crash may have lost counts.
 type Gap struct {
-	From, Until int64 // unix ms; the end lies between
-	Seconds     int64 // of refusals that may be missing, at most
+	From, Until int64 // Unix ms; bounds the time of the crash
+	Seconds     int64 // maximum time lost
 }
 
 // appendBlock appends a block whose body the function appends.
@@ -124,16 +119,15 @@ func appendRows(b []byte, rows []counterKey, m countMap, names *names) []byte {
 	return b
 }
 
-// contents is what a file says, as far as it can be read.
+// contents describes the readable part of a segment.
 type contents struct {
 	head   head
 	stamp  int64 // of the last block
-	closed bool  // by a clean end
+	closed bool  // ends with a clean shutdown marker
 	whole  bool  // nothing unreadable follows
 }
 
-// decodeSegment hands each counter to add, in the order of the file. add gets the
-// text of the key, which belongs to b.
+// decodeSegment calls add for each counter in file order. The key aliases b.
 func decodeSegment(b []byte, add func(minute, project, campaign uint32, key []byte, op Operation, n uint64)) contents {
 	var c contents
 	for len(b) > 0 {
@@ -202,8 +196,7 @@ func (r *reader) head() (h head) {
 	return h
 }
 
-// rows hands over a block's counters, or none of a block that cannot be read to
-// its end: half of one would make the sum a guess.
+// rows visits all of a block's counters, or none if the block is malformed.
 func (r *reader) rows(add func(minute, project, campaign uint32, key []byte, op Operation, n uint64)) {
 	var texts [][]byte
 	for n := r.Uvarint(); n > 0 && r.Ok(); n-- {

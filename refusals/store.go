@@ -11,10 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// store keeps the counters. The segment of the present is in memory as a whole,
-// and on disk as a file that every flush appends to; those of the past are finished
-// files. One lock covers memory and writing: who asks waits for a write at most,
-// and Note never takes it.
+// store persists the counters. The current segment is fully in memory and each flush appends to its
+// file; older segments are immutable. One lock covers memory and writes, so queries may wait for a
+// write. Note never takes it.
 type store struct {
 	fs       vfs.FS
 	dir      string
@@ -24,10 +23,10 @@ type store struct {
 	counters *counters
 
 	mu            sync.Mutex
-	current       countMap  // guarded by mu; of the present segment, unsaved included
+	current       countMap  // guarded by mu; includes unsaved
 	unsaved       countMap  // guarded by mu; not on disk yet
-	file          vfs.File  // guarded by mu; nil when it must be written anew (F4)
-	number        uint64    // guarded by mu; of the present segment
+	file          vfs.File  // guarded by mu; nil if it must be rewritten (F4)
+	number        uint64    // guarded by mu; of the current segment
 	bytes         int64     // guarded by mu; of its file
 	finished      []segment // guarded by mu; in order of their numbers
 	gaps          []Gap     // guarded by mu
@@ -41,9 +40,8 @@ type segment struct {
 	bytes    int64
 }
 
-// gather takes what was noted since the last time. The lock is held from before
-// the counters are emptied until they are in current, so that no reader finds
-// them in neither (F1).
+// gatherLocked drains the stripes into current. Holding mu throughout keeps readers from missing
+// counts in transit (F1).
 func (s *store) gatherLocked() {
 	s.metrics.overflowed(s.counters.drain(s.addLocked))
 }
@@ -62,8 +60,8 @@ func (s *store) addLocked(c counterKey, n uint64) {
 	s.unsaved[c] += n
 }
 
-// flush makes durable what was noted before it. After an error it is all still in
-// memory, and the next flush writes the file anew.
+// flush persists all recorded counts. After an error they remain in memory, and the next flush
+// rewrites the file.
 func (s *store) flush(now int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -106,8 +104,7 @@ func (s *store) appendLocked(b []byte) error {
 	return nil
 }
 
-// rewriteLocked replaces the present segment's file by what memory holds, and
-// leaves it open to be appended to.
+// rewriteLocked replaces the current file from memory and leaves it open for appending.
 func (s *store) rewriteLocked(now int64, h *head) error {
 	s.abandonLocked()
 	b := appendHead(nil, now, h)
@@ -121,7 +118,7 @@ func (s *store) rewriteLocked(now int64, h *head) error {
 	return nil
 }
 
-// abandonLocked lets go of a file that may not hold what was written to it.
+// abandonLocked closes a file whose contents can no longer be trusted.
 func (s *store) abandonLocked() {
 	if s.file == nil {
 		return
@@ -132,7 +129,7 @@ func (s *store) abandonLocked() {
 	s.file = nil
 }
 
-// fullLocked: the present segment has grown or lasted long enough.
+// fullLocked reports whether the current segment is due for rotation.
 func (s *store) fullLocked(now int64) bool {
 	if len(s.current) == 0 {
 		return false
@@ -152,8 +149,8 @@ func (s *store) spanLocked() (first, last uint32) {
 	return first, last
 }
 
-// finishLocked writes the present segment once more, without repetitions, and
-// begins the next. A crash between the two leaves the finished one as the present.
+// finishLocked compacts the current segment and starts the next. After a crash in between, the
+// compacted one is current again.
 func (s *store) finishLocked(now int64) error {
 	first, last := s.spanLocked()
 	if err := s.rewriteLocked(now, &head{completeSince: s.completeSince, min: first, max: last, gaps: s.gaps}); err != nil {
@@ -165,9 +162,8 @@ func (s *store) finishLocked(now int64) error {
 	return s.rewriteLocked(now, &head{completeSince: s.completeSince, gaps: s.gaps})
 }
 
-// retainLocked removes what is too old, and the oldest of what is too much. That
-// it is gone is on disk before it is: a crash between the two leaves files that
-// nobody asks for, and the next start removes them.
+// retainLocked removes segments beyond the age or size limit. It persists the new lower bound
+// first, so a crash leaves only unused files for later removal.
 func (s *store) retainLocked(now int64) error {
 	total, present := s.bytes, minuteOf(now)
 	for _, g := range s.finished {
@@ -176,7 +172,7 @@ func (s *store) retainLocked(now int64) error {
 	var kept, gone []segment
 	for _, g := range s.finished {
 		if old := int64(g.max)+retentionMinutes < int64(present); old || total > diskBytesMax {
-			// A clock that was ahead for a while must not hide the present.
+			// Timestamps from a fast clock must not move the bound into the future.
 			s.completeSince = max(s.completeSince, min(g.max+1, present))
 			total -= g.bytes
 			gone = append(gone, g)
@@ -201,7 +197,7 @@ func (s *store) retainLocked(now int64) error {
 	return errors.Join(errs...)
 }
 
-// close writes what is left and a mark that nothing was lost.
+// close flushes and writes the clean shutdown marker.
 func (s *store) close(now int64) error {
 	err := s.flush(now)
 	s.mu.Lock()

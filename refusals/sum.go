@@ -6,8 +6,7 @@ import (
 	"slices"
 )
 
-// Sum adds up what the nodes of a cluster have counted for one question. The error is
-// ErrTooManyRows.
+// Sum merges several nodes' results for one query. It can return ErrTooManyRows.
 func Sum(nodes []*Counts) (*Counts, error) {
 	if len(nodes) == 1 {
 		return nodes[0], nil

@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// apply decides one command.
 func (s *Shard) apply(cmd []byte, r *Reply) error {
 	h := &s.header
 	body, check, err := decodeCommand(cmd, h)
@@ -105,8 +104,8 @@ func (s *Shard) decide(h *Header, body []byte, r *Reply) error {
 	return fmt.Errorf("command kind %d: %w", h.Kind, ErrFormat)
 }
 
-// admit answers what every change asks first, after its receipt was looked for:
-// is it too late, and was it evaluated before a fence that it must respect.
+// admit checks the deadline, fence and validity interval of a command. Call it after the receipt
+// lookup.
 func (s *Shard) admit(h *Header, fence uint64, r *Reply) bool {
 	switch {
 	case s.now > h.NotAfter:

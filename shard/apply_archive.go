@@ -19,29 +19,27 @@ import (
 // here. So only a record archived between the two could be missed: then Apply answers
 // LookAgain.
 
-// Archive lets records go. One command takes a bounded step; who has more to archive
-// proposes the next.
+// Archive removes a bounded number of old records from memory.
 type Archive struct {
-	Seq uint64 // the newest record to let go
-	// Witness is a later record that is old enough, where Seq was stamped by a time that
-	// was turned back: what is before an old record is old. 0 for none.
+	Seq uint64 // last record to archive
+	// Witness is a later record that is old enough, or 0. It proves the age of Seq when that was
+	// stamped before time was turned back.
 	Witness uint64
 	// Early archives records of any age. It needs format 4.
 	Early bool
 }
 
-// ArchiveRecordsMax bounds the records of one Archive: about a millisecond of Apply.
+// ArchiveRecordsMax limits one Archive to about a millisecond of Apply.
 const ArchiveRecordsMax = 2048
 
-// trimRecordsMax bounds the records whose memory is given back at once, under every
-// lock that a reader may hold: a few hundred microseconds.
+// trimRecordsMax limits the records freed in one step, which blocks all readers for a few hundred
+// microseconds.
 const trimRecordsMax = 2048
 
-// History is where archived records are on this node.
+// History is the node-local store of archived records.
 type History interface {
-	// Durable is the newest record that the history holds durably, with all before
-	// it. Apply asks, and gives back the memory of nothing behind it; the answer never
-	// shrinks. It is called on the goroutine of Apply and must not block.
+	// Durable returns the sequence up to which all records are durable; later ones are not freed.
+	// The result never decreases. It runs on the Apply goroutine and must not block.
 	Durable() uint64
 }
 
@@ -61,13 +59,12 @@ func (r *Archive) fields(c *coder) *coder {
 // AppendArchive appends the body to dst.
 func AppendArchive(dst []byte, r *Archive) []byte { return r.fields(writing(dst)).out }
 
-// isOld reports that the record's key may be forgotten.
+// isOld reports whether the record's idempotency key has expired.
 func (j *journal) isOld(seq uint64, now int64) bool {
 	return seq <= j.rows.len() && now >= j.at(seq).stamp()+coupon.KeyMemoryMillis
 }
 
-// applyArchive is idempotent and leaves no record. The answer's Seq is the newest record
-// that is archived.
+// applyArchive is idempotent and writes no record. Reply.Seq is the last archived record.
 func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 	var q Archive
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -85,7 +82,7 @@ func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	if q.Early {
 		s.advanceEarlyArchive(q.Seq)
 	}
@@ -106,8 +103,7 @@ func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// letGoOf removes every way to a record: by its id, by its key, as the newest rollback
-// of its redemption. No stripe is held.
+// letGoOf removes a record from all indexes. No stripe may be held.
 func (s *Shard) letGoOf(f front) {
 	slot := f.id().Slot
 	p := s.lock(slot)
@@ -122,9 +118,7 @@ func (s *Shard) letGoOf(f front) {
 	}
 }
 
-// trim gives the memory of archived records back, some at a time, when no snapshot needs
-// them and the history has them. Readers use a record's bytes under some stripe, or under the journal's lock:
-// whoever holds all of them is alone.
+// trim frees a batch of archived records that are durable, unless a snapshot is open.
 func (s *Shard) trim() {
 	j := &s.journal
 	if j.freed == j.archived || s.snapshot != nil {
@@ -153,7 +147,7 @@ func (s *Shard) giveMemoryBack(end uint64) {
 	j.rows.drop(j.a, j.freed, journalRowBytes)
 }
 
-// alone runs f under every lock that a reader of records may hold.
+// alone runs f under all stripes and the journal lock, which excludes every reader of records.
 func (s *Shard) alone(f func()) {
 	for i := range s.stripes {
 		s.stripes[i].mu.Lock()
@@ -166,14 +160,13 @@ func (s *Shard) alone(f func()) {
 	}
 }
 
-// isArchived reports whether the record with a public id of the slot was archived. The
-// stripe is held.
+// isArchived is IsArchived with the stripe held.
 func (s *Shard) isArchived(id coupon.ID) bool {
-	n := uint32(id.Seq) // the generation stands above it
+	n := uint32(id.Seq) // drop the generation
 	return n != 0 && n <= s.slots[id.Slot].archived
 }
 
-// IsArchived reports whether the record with a public id is in the history only.
+// IsArchived reports whether the record with the given ID has been archived.
 func (s *Shard) IsArchived(id coupon.ID) bool {
 	if id.Slot >= coupon.Slots {
 		return false
@@ -183,19 +176,18 @@ func (s *Shard) IsArchived(id coupon.ID) bool {
 	return s.isArchived(id)
 }
 
-// Archived is the newest record that is in the history only, and the digest of all
-// records up to there: a history that ends with another is not this journal's.
+// Archived returns the last archived sequence and the digest of all records up to it. A history
+// with a different digest belongs to another journal.
 func (s *Shard) Archived() (seq, chain uint64) {
 	s.journal.mu.RLock()
 	defer s.journal.mu.RUnlock()
 	return s.journal.archived, s.journal.archivedChain
 }
 
-// archiveBytesMax bounds the records of one Archive in bytes: Apply reads them for the digest.
+// archiveBytesMax limits the bytes that one Archive must hash.
 const archiveBytesMax = 1 << 20
 
-// ArchiveStep is the newest record that the next Archive should name, to let go of those up to
-// upTo: it is bounded in records and in bytes.
+// ArchiveStep returns the Seq of the next Archive toward upTo, within the record and byte limits.
 func (s *Shard) ArchiveStep(upTo uint64) uint64 {
 	j := &s.journal
 	j.mu.RLock()
@@ -207,8 +199,7 @@ func (s *Shard) ArchiveStep(upTo uint64) uint64 {
 	return seq
 }
 
-// newestOld is the newest of the records behind lo that is old enough, or lo: their stamps
-// are in order.
+// newestOld returns the last archivable record in (lo, hi], or lo. It assumes ordered stamps.
 func (j *journal) newestOld(lo, hi uint64, now int64) uint64 {
 	for lo < hi {
 		mid := lo + (hi-lo+1)/2
@@ -221,17 +212,16 @@ func (j *journal) newestOld(lo, hi uint64, now int64) uint64 {
 	return lo
 }
 
-// IsOld reports that a record in memory is old enough by its own stamp. One that a wrong
-// time stamped, which was turned back, is as old as what came after it: see Archive.Witness.
+// IsOld reports whether an in-memory record is old enough to archive by its own stamp. See
+// Archive.Witness for records stamped by a wrong clock.
 func (s *Shard) IsOld(seq uint64, now int64) bool {
 	s.journal.mu.RLock()
 	defer s.journal.mu.RUnlock()
 	return s.journal.isOld(seq, now)
 }
 
-// Archivable is the newest record up to which everything may be archived at a replicated
-// time, and the bytes of the records in memory up to there. It looks at few records:
-// stamps are in order.
+// Archivable returns the last sequence that may be archived at replicated time now, and the size of
+// all records in memory. It takes logarithmic time.
 func (s *Shard) Archivable(now int64) (seq uint64, all int64) {
 	j := &s.journal
 	j.mu.RLock()
@@ -239,7 +229,7 @@ func (s *Shard) Archivable(now int64) (seq uint64, all int64) {
 	end := j.rows.len()
 	seq = j.newestOld(j.archived, end, now)
 	if seq < end && j.at(seq+1).stamp() > now {
-		// Stamped by a time that was turned back: look behind those.
+		// Skip records stamped before time was turned back.
 		after := seq + 1 + uint64(sort.Search(int(end-seq-1), func(i int) bool { return j.at(seq+2+uint64(i)).stamp() <= now }))
 		if old := j.newestOld(after, end, now); old > after {
 			seq = old
@@ -248,9 +238,8 @@ func (s *Shard) Archivable(now int64) (seq uint64, all int64) {
 	return seq, j.bytes
 }
 
-// AppendEncoded appends the encoded record with a sequence to dst, which it returns
-// as it was when the record is not there yet, or no more. One that was archived is there
-// until the history has it.
+// AppendEncoded appends the encoded record seq to dst, or nothing if it is not in memory. An
+// archived record remains available until it is durable in the history.
 func (s *Shard) AppendEncoded(dst []byte, seq uint64) []byte {
 	s.journal.mu.RLock()
 	defer s.journal.mu.RUnlock()
@@ -260,5 +249,5 @@ func (s *Shard) AppendEncoded(dst []byte, seq uint64) []byte {
 	return append(dst, s.journal.at(seq)...)
 }
 
-// Chain extends a digest of records by one more; see Archived.
+// Chain extends a running digest by one record; see Archived.
 func Chain(chain uint64, encoded []byte) uint64 { return chainDigest(chain, encoded) }

@@ -7,40 +7,36 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// campaignState is a campaign in this shard: what its codes inherit, its fence,
-// and counters over the shard's codes. Guarded by meta.
+// campaignState holds a campaign's defaults, fence and counters. It is guarded by meta.
 type campaignState struct {
 	Campaign
 	fence   uint64
 	endedAt int64 // replicated time; 0: not ended
 	Counters
-	// countedFrom is the first record of a use that counts for its customer, where the limit by
-	// customer has changed; 0 where it has not.
+	// countedFrom is the first record counted per customer, or 0 if that limit never changed.
 	countedFrom uint64
-	reopened    uint64 // for readers, and not in a snapshot: see Reopened
+	reopened    uint64 // not in snapshots; see Reopened
 }
 
-// Counters are sums over the codes of one campaign in one shard, in uses and
-// minor units.
+// Counters holds a campaign's totals, in uses and minor units.
 type Counters struct {
 	codes                 int64 // issued, less deleted
 	redeemed, rolledBack  int64
-	applied, appliedBack  int64 // discounts given and given back
-	credits, creditsBack  int64 // gift credits spent and given back
-	creditsIn, creditsOut int64 // balance added and removed by hand
+	applied, appliedBack  int64 // discounts granted and refunded
+	credits, creditsBack  int64 // gift credits spent and refunded
+	creditsIn, creditsOut int64 // balance adjustments
 }
 
-// use counts a redemption.
 func (c *Counters) use(applied, credits int64) {
 	c.redeemed++
 	count(&c.applied, applied)
 	count(&c.credits, credits)
 }
 
-// giveBack counts a rollback, or what goods give back.
+// giveBack counts a rollback or a return.
 func (c *Counters) giveBack(b *refund) {
 	if b.red.IsPast() {
-		return // use has not counted it
+		return // never counted
 	}
 	count(&c.creditsBack, b.credits())
 	count(&c.appliedBack, b.of(MeasureDiscount))
@@ -49,8 +45,7 @@ func (c *Counters) giveBack(b *refund) {
 	}
 }
 
-// count adds v ≥ 0 to a sum that stops at the end of its range rather than wrap. Where
-// it decides, one that has stopped is above every limit: see net.
+// count adds v ≥ 0 to sum, saturating. A saturated sum exceeds every limit; see net.
 func count(sum *int64, v int64) {
 	if *sum > math.MaxInt64-v {
 		*sum = math.MaxInt64
@@ -59,14 +54,12 @@ func count(sum *int64, v int64) {
 	*sum += v
 }
 
-// jobState is how far a job came in this shard.
 type jobState struct {
 	chunk           uint32
 	created, failed uint64
 	last            uint64 // journal sequence of the newest chunk
 }
 
-// countCampaign changes a campaign's counters under the lock that readers use.
 func (s *Shard) countCampaign(ordinal uint32, f func(*campaignState)) {
 	c := s.campaignOf(ordinal)
 	if c == nil {
@@ -78,7 +71,7 @@ func (s *Shard) countCampaign(ordinal uint32, f func(*campaignState)) {
 	s.meta.Unlock()
 }
 
-// applyCampaign introduces a campaign or ends it. Both are idempotent.
+// applyCampaign creates or ends a campaign. It is idempotent.
 func (s *Shard) applyCampaign(h *Header, body []byte, r *Reply) error {
 	var q Campaign
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -93,7 +86,7 @@ func (s *Shard) applyCampaign(h *Header, body []byte, r *Reply) error {
 		r.Replayed = true
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	rec := s.newRecord(h)
 	rec.Project, rec.Campaign = q.Project, q.Ordinal
 	if q.Ended {
@@ -119,7 +112,7 @@ func (s *Shard) applyCampaign(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// growMeta makes room for ordinals. meta is held for writing.
+// growMeta extends the campaign and fence tables. meta must be held for writing.
 func (s *Shard) growMeta(campaign, project uint32) {
 	if n := int(campaign) + 1; n > len(s.campaigns) {
 		s.campaigns = append(s.campaigns, make([]*campaignState, n-len(s.campaigns))...)
@@ -156,7 +149,7 @@ func (s *Shard) applyFence(_ *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// fenceOf is the fence for a command about a project and a campaign.
+// fenceOf returns the higher of the project and campaign fences.
 func (s *Shard) fenceOf(project, campaign uint32) uint64 {
 	f := s.projectFence(project)
 	if c := s.campaignOf(campaign); c != nil {
@@ -165,20 +158,18 @@ func (s *Shard) fenceOf(project, campaign uint32) uint64 {
 	return f
 }
 
-// jobFits reports whether the progress of one more job can be remembered. To forget
-// a job that goes on would be to apply its chunks twice: only those that have ended
-// make way, and the catalog says which.
+// jobFits reports whether another job can be tracked. Only finished jobs are evicted, because
+// evicting an active one could apply its chunks twice.
 func (s *Shard) jobFits(oldestActive uint64) bool {
 	return len(s.jobOrder) < jobsMax || s.jobOrder[0] < oldestActive
 }
 
-// progress notes that a job's chunk was applied.
 func (s *Shard) progress(id uint64, chunk uint32, seq, created, failed uint64) {
 	s.meta.Lock()
 	defer s.meta.Unlock()
 	j := s.jobs[id]
 	if j == nil {
-		if len(s.jobOrder) == jobsMax { // the lowest has ended: see jobFits
+		if len(s.jobOrder) == jobsMax { // the oldest has finished; see jobFits
 			delete(s.jobs, s.jobOrder[0])
 			s.jobOrder = s.jobOrder[1:]
 		}

@@ -7,11 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Changes of one code: switch, update, delete, balance. All four begin alike
-// and end in one record.
+// Enable, Update, Delete and Balance share their initial checks and each end in one record.
 
-// begin finds the code and answers from the receipt, or from what stands before
-// every change. done means that r is the answer. The stripe is held.
+// begin looks up the code and its receipt and runs the common checks. If done is set, r is final.
+// The stripe must be held.
 func (s *Shard) begin(h *Header, project, ordinal uint32, r *Reply) (row codeRow, done bool, err error) {
 	r.Slot, r.Ordinal = h.Slot, ordinal
 	row = s.codeRow(h.Slot, ordinal)
@@ -40,13 +39,13 @@ func (s *Shard) begin(h *Header, project, ordinal uint32, r *Reply) (row codeRow
 	return nil, true, nil
 }
 
-// finish writes the record of a change and its answer. The stripe is held.
+// finish commits the record of a change and fills r. The stripe must be held.
 func (s *Shard) finish(h *Header, ordinal uint32, row codeRow, rec *Record, r *Reply) {
 	v := &s.codeView
 	s.view(h.Slot, ordinal, row, v)
 	rec.Project, rec.Campaign, rec.Ordinal = v.Project, v.Campaign, ordinal
 	if rec.Uses, rec.Balance = v.Used, v.Balance; rec.Kind == KindBalance {
-		rec.Balance += v.Ended // its own points may have ended before; their record comes after this one
+		rec.Balance += v.Ended // the added points may already have expired; that record follows
 	}
 	if v.IsGift {
 		rec.Flags |= RecordIsGift
@@ -71,7 +70,7 @@ func (s *Shard) applyEnable(h *Header, body []byte, r *Reply) error {
 	if done || err != nil {
 		return err
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.ownExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
 	s.touch(h.Slot, tableCodes, q.Ordinal, row)
 	row.switchTo(q.On)
@@ -106,10 +105,10 @@ func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.LookAgain
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	var sp Spec
 	s.ownExtra(h.Slot, q.Ordinal, row).spec(&sp)
-	if (q.Set.Mask|q.Clear)&Terms != 0 || !q.Set.PIN.IsZero() { // what was evaluated without the new PIN is outdated
+	if (q.Set.Mask|q.Clear)&Terms != 0 || !q.Set.PIN.IsZero() { // a new PIN invalidates earlier evaluations
 		s.changeTerms(&s.codeView, &sp, &q)
 	}
 	sp.patch(&q.Set, q.Clear)
@@ -132,8 +131,8 @@ func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// patch writes the fields of set and drops those in clear. Byte fields of sp
-// alias their old block, which is freed only after the new one was filled.
+// patch applies set and clear. Byte fields of sp alias the old block, which is freed only after the
+// new one is filled.
 func (sp *Spec) patch(set *Spec, clear SpecMask) {
 	sp.Mask = sp.Mask&^clear | set.Mask&^SpecDisabled
 	if clear&SpecFrom != 0 {
@@ -184,8 +183,8 @@ func (s *Shard) applyDelete(h *Header, body []byte, r *Reply) error {
 			return nil
 		}
 	}
-	// ---- nothing refuses below this line ----
-	if !q.Untouched { // else nothing of the code has to be remembered, and no block is made to say when it went
+	// ---- no declines below this line ----
+	if !q.Untouched { // an unused code needs no deletion time, and so no extra block
 		s.ownExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
 	}
 	s.touch(h.Slot, tableCodes, q.Ordinal, row)
@@ -195,8 +194,7 @@ func (s *Shard) applyDelete(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// applyBalance adds to a gift card or takes from it, never below zero and never
-// above what the API can express.
+// applyBalance adjusts a card's balance within [0, coupon.AmountMax].
 func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	var q Balance
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -213,7 +211,7 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	v := &s.codeView
-	// The decoder and this line keep all three within AmountMax: no sum wraps.
+	// All operands are within AmountMax, so the sums cannot overflow.
 	sum, issued := v.Balance+q.Amount, v.Issued+q.Amount
 	if !v.IsGift || sum < 0 || issued > coupon.AmountMax || q.Until != 0 && !v.InPoints() || q.Debt > 0 && sum > 0 {
 		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
@@ -223,7 +221,7 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 		r.Outcome, r.Balance = coupon.LockedBySession, v.Balance
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.noteEnded(h, row, v)
 	extra := s.ownExtra(h.Slot, q.Ordinal, row)
 	extra.put(extraBalance, sum)
@@ -249,8 +247,8 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// moveLots changes the lots of a card with its balance, and returns what of the amount ends when.
-// v shows the card as it was. The stripe is held.
+// moveLots applies a balance change to the card's lots and returns the lots moved. v is the card
+// before the change. The stripe must be held.
 func (s *Shard) moveLots(row codeRow, v *CodeView, q *Balance) (moved lots) {
 	all := v.lots
 	switch {

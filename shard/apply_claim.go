@@ -4,19 +4,16 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Claim binds the header's key to its request before the first change that is made
-// under it. A change whose anchor follows from the request, such as a code whose
-// text is drawn, leaves its receipt where only the same request looks for it; the
-// claim lies where the key alone leads, in Header.Slot, and is what answers another
-// request with KeyConflict (P3).
+// Claim binds an idempotency key to a request before its first change. It is needed when the
+// receipt's location depends on the request, as for a generated code. The claim is stored in
+// Header.Slot, which depends on the key alone, so a different request gets KeyConflict (P3).
 type Claim struct {
 	Project  uint32
-	Campaign uint32 // that the request was evaluated for; 0 for none
+	Campaign uint32 // 0 for none
 }
 
-// claimFreshMillis is how old a claim may be that is answered and not renewed.
-// What is done under a claim is done within the life of a command, so the day of
-// the claim begins this and one command's life before the day of what it made.
+// claimFreshMillis is the age up to which a claim is replayed without renewal. A claim therefore
+// expires at most this long, plus one command lifetime, before the receipts written under it.
 const claimFreshMillis = coupon.CommandMillisMax
 
 func (r *Claim) fields(c *coder) *coder {
@@ -27,9 +24,8 @@ func (r *Claim) fields(c *coder) *coder {
 // AppendClaim appends the body to dst.
 func AppendClaim(dst []byte, r *Claim) []byte { return r.fields(writing(dst)).out }
 
-// applyClaim keeps one record a key, in the name of the slot. The same request
-// renews an old one: when it comes back after hours and only now succeeds, its key
-// must be remembered for a day from now. Without a key there is nothing to claim.
+// applyClaim stores one claim per key. A retry renews an old claim, so that a request that succeeds
+// hours later still has its key retained for a full day.
 func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 	var q Claim
 	if err := q.fields(reading(body)).end(); err != nil || h.Key.IsZero() {
@@ -58,7 +54,7 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 		}
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	rec := s.newRecord(h)
 	rec.Project, rec.Campaign = q.Project, q.Campaign
 	s.commit(h.Slot, rec)
@@ -67,11 +63,11 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// claimAnchor is the anchor of every claim: its slot and its key say it all.
+// claimAnchor is constant because slot and key identify a claim.
 const claimAnchor = 0
 
-// noteClaim makes a record the only claim of its key, so that a shard that was
-// restored answers with the same one (S1). The stripe is held.
+// noteClaim makes f the only claim for its key, so that a restored shard finds the same one (S1).
+// The stripe must be held.
 func (s *Shard) noteClaim(slot uint16, f front) {
 	if old := s.receipt(s.now, KindClaim, slot, claimAnchor, f.key()); old != nil {
 		s.slots[slot].receipts.remove(s.memoryOf(slot), receiptHash(f.key(), claimAnchor), old.seq())
@@ -79,7 +75,7 @@ func (s *Shard) noteClaim(slot uint16, f front) {
 	s.remember(slot, f)
 }
 
-// Claimed reads the claim of a key in its slot.
+// Claimed reads the claim for key into rec and reports whether it exists.
 func (s *Shard) Claimed(slot uint16, key coupon.Hash, rec *Record) bool {
 	if slot >= coupon.Slots || key.IsZero() {
 		return false

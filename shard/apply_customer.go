@@ -6,8 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// applyCustomer creates a customer, or replaces what is known of one: the profile, and
-// who else has turned out to be the same.
+// applyCustomer creates a customer, or replaces their profile and adds identifiers and merges.
 func (s *Shard) applyCustomer(h *Header, body []byte, r *Reply) error {
 	q := &s.customerBody
 	if err := decodeCustomer(body, q); err != nil {
@@ -40,7 +39,7 @@ func (s *Shard) applyCustomer(h *Header, body []byte, r *Reply) error {
 	case s.full(len(body) + recordRoom), row == nil && s.crowded(q), !s.fits(q, row, id):
 		r.Outcome = coupon.CapacityExceeded
 	default:
-		// ---- nothing refuses below this line ----
+		// ---- no declines below this line ----
 		var stripes stripeSet
 		stripes.add(h.Slot)
 		q.stripesOf(&stripes)
@@ -59,8 +58,8 @@ func (s *Shard) applyCustomer(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// standsStill reports whether what the command was made from still is so: the customer,
-// whose the names are, and that those who are to be merged have not changed.
+// standsStill reports whether the customer, the owners of the identifiers and the customers to
+// merge are unchanged since the command was built.
 func (s *Shard) standsStill(h *Header, q *Customer, row customerRow, id coupon.ID) bool {
 	switch {
 	case q.Fresh && row != nil, h.BasisMask != 0 && (row == nil || row.version() != h.BasisVersion):
@@ -84,7 +83,7 @@ func (s *Shard) standsStill(h *Header, q *Customer, row customerRow, id coupon.I
 	return true
 }
 
-// fits reports whether a customer may have the names and the ids that come.
+// fits reports whether the new identifiers and merged IDs are within their limits.
 func (s *Shard) fits(q *Customer, row customerRow, id coupon.ID) bool {
 	if row == nil || len(q.Names)+len(q.Merged) == 0 {
 		return true
@@ -101,7 +100,7 @@ func (s *Shard) fits(q *Customer, row customerRow, id coupon.ID) bool {
 	return persons <= PersonsMax && row.names()+len(q.Names) <= NamesMax
 }
 
-// changeCustomer writes what is new. The stripes are held.
+// changeCustomer updates an existing customer. The stripes must be held.
 func (s *Shard) changeCustomer(h *Header, q *Customer, row customerRow, ordinal uint32, id coupon.ID) {
 	s.touch(id.Slot, tableCustomers, ordinal, row)
 	s.setCustomerData(id.Slot, row, q)
@@ -120,7 +119,8 @@ func (s *Shard) changeCustomer(h *Header, q *Customer, row customerRow, ordinal 
 	}
 }
 
-// giveNames makes names a customer's. The stripes are held, and the row was touched.
+// giveNames adds identifiers to a customer. The stripes must be held and the row saved for
+// snapshots.
 func (s *Shard) giveNames(row customerRow, names []Name, id coupon.ID) {
 	flags := row.flags() + uint32(len(names))<<customerNames
 	for _, n := range names {
@@ -135,8 +135,8 @@ func (s *Shard) giveNames(row customerRow, names []Name, id coupon.ID) {
 	row.put32(52, flags)
 }
 
-// absorb merges a customer into another, whose row is into. What was said of the first is
-// part of the other's profile by now; the row stays and says that it was merged.
+// absorb merges id into another customer, whose profile already includes its data. The old row
+// remains, marked as merged.
 func (s *Shard) absorb(id coupon.ID, into customerRow, as coupon.ID) {
 	row, ordinal := s.customerOf(id)
 	s.touch(id.Slot, tableCustomers, ordinal, row)
@@ -152,7 +152,6 @@ func (s *Shard) absorb(id coupon.ID, into customerRow, as coupon.ID) {
 	s.noteMerge(id, as)
 }
 
-// slot is where the customer's row is, or will be.
 func (q *Customer) slot() uint16 {
 	if q.Source.IsZero() {
 		return q.ID.Slot
@@ -160,7 +159,7 @@ func (q *Customer) slot() uint16 {
 	return q.Source.Slot()
 }
 
-// ownsNames reports whether everything that a customer is known by lives here.
+// ownsNames reports whether the shard owns every slot that q touches.
 func (s *Shard) ownsNames(q *Customer) bool {
 	owned := s.owns(q.slot())
 	for _, n := range q.Names {
@@ -172,7 +171,6 @@ func (s *Shard) ownsNames(q *Customer) bool {
 	return owned
 }
 
-// stripesOf adds every slot that the customer has something in.
 func (q *Customer) stripesOf(stripes *stripeSet) {
 	stripes.add(q.slot())
 	for _, n := range q.Names {
@@ -183,7 +181,6 @@ func (q *Customer) stripesOf(stripes *stripeSet) {
 	}
 }
 
-// anyTaken reports whether one of the names is somebody's.
 func (s *Shard) anyTaken(names []Name) bool {
 	for _, n := range names {
 		if s.customerBySource(n.Hash) != (coupon.ID{}) {
@@ -193,7 +190,7 @@ func (s *Shard) anyTaken(names []Name) bool {
 	return false
 }
 
-// crowded reports that a slot has no number left for one more customer or name.
+// crowded reports whether a slot has run out of customer or identifier ordinals.
 func (s *Shard) crowded(q *Customer) bool {
 	crowded := s.slots[q.Source.Slot()].customers.n > customersPerSlotMax
 	for _, n := range q.Names {
@@ -202,8 +199,8 @@ func (s *Shard) crowded(q *Customer) bool {
 	return crowded
 }
 
-// createCustomer adds a customer. All stripes that it changes are held. The record is the
-// receipt of a command about the customer, and of no other.
+// createCustomer adds a customer. The stripes must be held. The record is a receipt only for
+// KindCustomer commands.
 func (s *Shard) createCustomer(h *Header, q *Customer) coupon.ID {
 	slot := q.Source.Slot()
 	t := &s.slots[slot]
@@ -244,7 +241,7 @@ func appendMerged(details []byte, merged []Merged) []byte {
 	return AppendDetail(details, TagMerged, ids)
 }
 
-// MergedInto appends to dst the customers whom a change of a customer merged into it.
+// MergedInto appends to dst the IDs that rec merged into its customer.
 func MergedInto(dst []coupon.ID, rec *Record) []coupon.ID {
 	for b := DetailOf(rec.Details, TagMerged); len(b) >= 8; b = b[8:] {
 		dst = append(dst, unpackID(binary.LittleEndian.Uint64(b)))

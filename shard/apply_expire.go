@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Expire writes the record of the points that have ended on the card at (Header.Slot, Ordinal).
-// They are gone without it: it completes the ledger.
+// Expire writes the ledger entry for expired points of the card at (Header.Slot, Ordinal). The
+// points expire whether or not it runs.
 type Expire struct{ Ordinal uint32 }
 
 func (r *Expire) fields(c *coder) *coder {
@@ -19,7 +19,6 @@ func (r *Expire) fields(c *coder) *coder {
 // AppendExpire appends the body to dst.
 func AppendExpire(dst []byte, r *Expire) []byte { return r.fields(writing(dst)).out }
 
-// applyExpire does nothing where nothing has ended.
 func (s *Shard) applyExpire(h *Header, body []byte, r *Reply) error {
 	var q Expire
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -39,7 +38,7 @@ func (s *Shard) applyExpire(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.view(h.Slot, q.Ordinal, row, &s.codeView)
 	if rec := s.noteEnded(h, row, &s.codeView); rec != nil {
 		r.fill(rec)
@@ -47,10 +46,9 @@ func (s *Shard) applyExpire(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// noteEnded writes the records of the points that have come to a card by themselves, and of those
-// that have ended; v shows the card. Each change of a balance does that first, so that the entries
-// of a ledger come to the balance that each of them says. It returns the last record, or nil. The
-// stripe is held, and no other record is begun.
+// noteEnded records the points that have activated or expired on card v and returns the last
+// record, or nil. Every balance change calls it first, so that ledger entries add up to their
+// running balance. The stripe must be held, with no other record in progress.
 func (s *Shard) noteEnded(h *Header, row codeRow, v *CodeView) *Record {
 	if v.Ended == 0 && v.Come == 0 {
 		return nil
@@ -80,7 +78,7 @@ func (s *Shard) noteEnded(h *Header, row codeRow, v *CodeView) *Record {
 	return rec
 }
 
-// noteCome writes a record for each entry of pending points that has come.
+// noteCome writes a record for each pending entry that has activated.
 func (s *Shard) noteCome(h *Header, row codeRow, v *CodeView) (rec *Record) {
 	if v.Come == 0 {
 		return nil
@@ -104,14 +102,13 @@ func (s *Shard) noteCome(h *Header, row codeRow, v *CodeView) (rec *Record) {
 	return rec
 }
 
-// byItself begins a record of what time alone does to a card.
+// byItself starts a ledger record without a key or actor.
 func (s *Shard) byItself(h *Header, v *CodeView, kind Kind) *Record {
 	s.record = Record{Kind: kind, Flags: RecordIsGift, Stamp: s.now, CatalogIndex: h.CatalogIndex,
 		Project: v.Project, Campaign: v.Campaign, Ordinal: v.Ordinal, Currency: v.Currency, Uses: v.Used}
 	return &s.record
 }
 
-// appendLots appends to the details of a record which of its points end when.
 func appendLots(details []byte, l lots) []byte {
 	if len(l) == 0 {
 		return details
@@ -123,8 +120,7 @@ func appendLots(details []byte, l lots) []byte {
 	return AppendDetail(details, TagLots, b)
 }
 
-// EachLot calls f with every end that points of a record have, in order, and how many have it: of
-// those that it moved, whichever way.
+// EachLot calls f for each lot that rec credited or debited, in order of expiration.
 func EachLot(rec *Record, f func(until, points int64)) {
 	for c := newCursor(DetailOf(rec.Details, TagLots)); c.Len() > 0; {
 		if until, points := int64(c.Uvarint()), int64(c.Uvarint()); c.err() == nil && until > 0 && points > 0 {
@@ -133,7 +129,7 @@ func EachLot(rec *Record, f func(until, points int64)) {
 	}
 }
 
-// lotsOf are the lots that a redemption took.
+// lotsOf returns the lots that a redemption spent.
 func lotsOf(rec *Record) (l lots) {
 	if rec.Flags&RecordIsGift != 0 && HasField(rec.Details, TagLots) {
 		EachLot(rec, func(until, points int64) { l = l.with(until, points) })
@@ -141,8 +137,8 @@ func lotsOf(rec *Record) (l lots) {
 	return l
 }
 
-// EndedAtOnce is how many of the points that a record put on a card had ended by then.
-// Points that repay a debt do not count.
+// EndedAtOnce returns how many of the points that r credited had already expired, excluding those
+// that repay debt.
 func (r *Record) EndedAtOnce() (n int64) {
 	if r.Kind == KindRollback || r.Kind == KindBalance && r.Gift > 0 {
 		EachLot(r, func(until, points int64) {

@@ -6,8 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// applyForget ends a customer with all ids and names: the rows stay as tombstones without
-// data and without the key, so that what the log still holds can no longer be opened.
+// applyForget erases a customer with all their IDs and identifiers. The rows remain as tombstones.
+// Destroying the data key makes the copies in the log unreadable.
 func (s *Shard) applyForget(h *Header, body []byte, r *Reply) error {
 	var q Forget
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -33,7 +33,7 @@ func (s *Shard) applyForget(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	var stripes stripeSet
 	var names []uint32
 	stripes.add(h.Slot)
@@ -62,7 +62,7 @@ func (s *Shard) applyForget(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// forgetRow leaves nothing of one id but that it was there. The stripe is held.
+// forgetRow turns a customer row into a tombstone. The stripe must be held.
 func (s *Shard) forgetRow(id coupon.ID) {
 	row, ordinal := s.customerOf(id)
 	s.touch(id.Slot, tableCustomers, ordinal, row)
@@ -74,8 +74,8 @@ func (s *Shard) forgetRow(id coupon.ID) {
 	s.noteForgotten(id, s.now)
 }
 
-// forgottenRowBytes: who and when. Whoever has to know all of them must not read the
-// whole journal, most of which is in the history.
+// forgottenRowBytes holds an ID and a time. The table lets readers list erasures without scanning
+// the history.
 const forgottenRowBytes = 16
 
 func (s *Shard) noteForgotten(id coupon.ID, stamp int64) {
@@ -87,21 +87,20 @@ func (s *Shard) noteForgotten(id coupon.ID, stamp int64) {
 	s.grow(forgottenRowBytes)
 }
 
-// Forgotten is a customer who was forgotten, and when by replicated time.
+// Forgotten is an erased customer and the replicated time of the erasure.
 type Forgotten struct {
 	ID    coupon.ID
 	Stamp int64
 }
 
-// ForgottenCount is how many customers were ever forgotten here. They are
-// numbered from 0, in order of time.
+// ForgottenCount returns the number of erasures.
 func (s *Shard) ForgottenCount() uint32 {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	return s.forgotten.n
 }
 
-// Forgotten reads the forgetting with a number.
+// Forgotten returns the i-th erasure, counting from 0 in time order.
 func (s *Shard) Forgotten(i uint32) (Forgotten, bool) {
 	s.meta.RLock()
 	defer s.meta.RUnlock()

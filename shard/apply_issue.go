@@ -8,8 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// applyCreate issues one code. The text is the anchor of its key: the record
-// that issued it is the receipt.
+// applyCreate issues one code. Its idempotency key is scoped to the code's text.
 func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 	var q Create
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -46,7 +45,7 @@ func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 	if r.Outcome != coupon.OK {
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.bloomKeys = append(s.bloomKeys[:0], BloomKey(q.Code.Hash))
 	s.tellBloomFilter()
 	r.fill(s.createCode(h, &q, old, ordinal))
@@ -54,8 +53,8 @@ func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// createCode issues one code with its record, which codeView shows then. old is a dead code
-// of the same text, or nil. The stripe is held, and the filter knows the code.
+// createCode issues a code, commits its record and loads it into codeView. old is a deleted code
+// with the same text, or nil. The stripe must be held and the code already in the Bloom filter.
 func (s *Shard) createCode(h *Header, q *Create, old codeRow, ordinal uint32) *Record {
 	slot := q.Code.Hash.Slot()
 	issue := s.addIssue(q.Campaign, q.Project, s.journal.rows.len()+1, q.Rules)
@@ -76,8 +75,8 @@ func (s *Shard) createCode(h *Header, q *Create, old codeRow, ordinal uint32) *R
 	return rec
 }
 
-// receiptOfCreate is the record that issued a code, if it is the receipt for the
-// key. row may be nil, and dead: a code that is gone still answers for its creation.
+// receiptOfCreate returns the code's creation record if it is the receipt for key. row may be nil
+// or deleted.
 func (s *Shard) receiptOfCreate(now int64, row codeRow, key coupon.Hash) front {
 	if row == nil || key.IsZero() {
 		return nil
@@ -89,8 +88,8 @@ func (s *Shard) receiptOfCreate(now int64, row codeRow, key coupon.Hash) front {
 	return f
 }
 
-// applyImport issues one chunk of a job. The header's slot is the campaign's: it
-// owns the record, which names the range of shard-wide ordinals.
+// applyImport issues one chunk of a job. The record is stored in the campaign's slot and holds a
+// range of shard-wide ordinals.
 func (s *Shard) applyImport(h *Header, body []byte, r *Reply) error {
 	q := &s.importBody
 	if err := decodeImport(body, q); err != nil {
@@ -123,7 +122,7 @@ func (s *Shard) applyImport(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line, but single codes may fail ----
+	// ---- no declines below this line, but single codes may fail ----
 	first := s.order.n
 	issue := s.addIssue(q.Campaign, q.Project, s.journal.rows.len()+1, q.Rules)
 	s.failed, s.marked, s.issued = s.failed[:0], s.marked[:0], s.issued[:0]
@@ -181,15 +180,16 @@ func (s *Shard) importOne(h *Header, issue uint32, q *Import, n *NewCode) (coupo
 	return coupon.OK, nil
 }
 
-// open reports whether codes may be issued in a campaign of the project; 0 is
-// no campaign. Those of one that has ended would be dead at once.
+// open reports whether the campaign belongs to the project and has not ended. Campaign 0 is always
+// open.
 func (s *Shard) open(project, campaign uint32) bool {
 	c := s.campaignOf(campaign)
 	return campaign == 0 || c != nil && c.Project == project && !c.Ended
 }
 
-// mayIssue refuses a text that is taken, or whose dead owner is remembered. free: one that nobody
-// has used makes way. v is memory to write into. The stripe is held, and by a reader meta, too.
+// mayIssue declines a text that belongs to a live or recently deleted code. If free is set, a
+// deleted code that was never used does not block it. v is scratch space. The stripe must be held;
+// readers also need meta.
 func (s *Shard) mayIssue(slot uint16, ordinal uint32, old codeRow, free bool, v *CodeView) coupon.Outcome {
 	if old != nil {
 		s.view(slot, ordinal, old, v)
@@ -203,8 +203,7 @@ func (s *Shard) mayIssue(slot uint16, ordinal uint32, old codeRow, free bool, v 
 	return coupon.OK
 }
 
-// remembered reports whether a receipt of a dead code may still be alive: any
-// change within the memory of keys counts, which errs on the safe side.
+// remembered conservatively reports whether a deleted code may still have a live receipt.
 func (s *Shard) remembered(slot uint16, ordinal uint32, row codeRow) bool {
 	issue := s.issueAt(row.issue())
 	last := issue.stamp()
@@ -217,8 +216,8 @@ func (s *Shard) remembered(slot uint16, ordinal uint32, row codeRow) bool {
 	return s.time.Load() < last+coupon.KeyMemoryMillis
 }
 
-// findCode returns the newest row with the text, dead or alive, or nil. The error
-// says that the text is no code by the project's rules.
+// findCode returns the newest row with n's text, even if deleted, or nil. It fails if the text is
+// invalid under rules.
 func (s *Shard) findCode(project uint32, rules coupon.CodeRules, n *NewCode) (codeRow, uint32, error) {
 	folded, err := rules.AppendFolded(s.foldScratch[0][:0], n.Issued)
 	if err != nil {
@@ -234,8 +233,7 @@ func (s *Shard) findCode(project uint32, rules coupon.CodeRules, n *NewCode) (co
 	return s.codeRow(n.Hash.Slot(), uint32(ordinal)), uint32(ordinal), nil
 }
 
-// sameText compares a row's code, folded by the project's rules, with folded.
-// The index kept 28 bits of the hash; this is the proof.
+// sameText confirms an index hit, which matches only 28 bits, by comparing folded texts.
 func (s *Shard) sameText(slot uint16, ordinal, project uint32, rules coupon.CodeRules, folded []byte, scratch *[]byte) bool {
 	row := s.codeRow(slot, ordinal)
 	if s.issueAt(row.issue()).project() != project {
@@ -253,7 +251,7 @@ func (s *Shard) sameText(slot uint16, ordinal, project uint32, rules coupon.Code
 	return err == nil && bytes.Equal(b, folded)
 }
 
-// addIssue notes what the codes issued next have in common.
+// addIssue adds the row shared by the codes issued next.
 func (s *Shard) addIssue(campaign, project uint32, seq uint64, rules coupon.CodeRules) uint32 {
 	s.meta.Lock()
 	defer s.meta.Unlock()
@@ -263,9 +261,8 @@ func (s *Shard) addIssue(campaign, project uint32, seq uint64, rules coupon.Code
 	return i
 }
 
-// issue adds the row of a code, and its extra block where the code has more to say.
-// A dead code of the same text makes way. The stripe is held, and the filter knows
-// the code (S7).
+// issue adds a code, replacing a deleted one with the same text. The stripe must be held and the
+// code already in the Bloom filter (S7).
 func (s *Shard) issue(issue, campaign uint32, n *NewCode, dead codeRow, deadOrdinal uint32) uint32 {
 	slot := n.Hash.Slot()
 	t := &s.slots[slot]

@@ -2,16 +2,16 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// A message of a queue is known for good: here while its record is in memory, and in the history by
-// who reads the queue, who looks for it before he proposes anything. So this only has to hold:
-// a message whose command has changed something is known from that moment on. Whoever has looked before that, and
-// proposes the same once more, does it under the same key, and within the life of a command (P3).
+// Queue messages are deduplicated permanently: by the shard while the record is in memory, and
+// afterward by the consumer, which checks the history before proposing. A message is recorded
+// atomically with its change. A duplicate that was checked before then arrives under the same key
+// within one command lifetime (P3).
 
-// messageAnchor is the anchor of every message: its slot and its key say it all.
+// messageAnchor is constant because slot and key identify a message.
 const messageAnchor = 0
 
-// applyMessage carries out the command of a message, and remembers the message if that has changed something; or
-// remembers one that has changed nothing.
+// applyMessage applies the inner command and records the message if that wrote a record. A message
+// without a command is only recorded.
 func (s *Shard) applyMessage(h *Header, body []byte, r *Reply) error {
 	var m Message
 	command, err := decodeMessage(body, &m)
@@ -54,7 +54,7 @@ func (s *Shard) applyMessage(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// noteMessage writes the record of a message; did is that of what it has changed.
+// noteMessage writes the record of a message, referring to the record of its change.
 func (s *Shard) noteMessage(h *Header, m *Message, did coupon.ID) *Record {
 	rec := s.newRecord(h)
 	rec.Project, rec.Ref, rec.Details = m.Project, did, m.Answer
@@ -65,13 +65,11 @@ func (s *Shard) noteMessage(h *Header, m *Message, did coupon.ID) *Record {
 	return rec
 }
 
-// rememberMessage makes the way to the record of a message. It ends when the record is archived, and not before.
-// The stripe is held.
+// rememberMessage indexes a message until its record is archived. The stripe must be held.
 func (s *Shard) rememberMessage(slot uint16, f front) {
 	s.slots[slot].receipts.add(s.memoryOf(slot), receiptHash(f.key(), messageAnchor), f.seq())
 }
 
-// message finds the record of a message in memory, or nil.
 func (s *Shard) message(slot uint16, key coupon.Hash) (found front) {
 	s.slots[slot].receipts.find(s.memoryOf(slot), receiptHash(key, messageAnchor), func(seq uint64) bool {
 		if f := s.journal.read(seq); f != nil && f.kind() == KindMessage && f.key() == key {
@@ -82,7 +80,7 @@ func (s *Shard) message(slot uint16, key coupon.Hash) (found front) {
 	return found
 }
 
-// Message reads the record of a message that is in memory, and reports whether there is one.
+// Message reads the in-memory record of a message and reports whether it exists.
 func (s *Shard) Message(slot uint16, key coupon.Hash, rec *Record) bool {
 	if slot >= coupon.Slots || key.IsZero() {
 		return false
@@ -92,7 +90,7 @@ func (s *Shard) Message(slot uint16, key coupon.Hash, rec *Record) bool {
 	return s.message(slot, key).copyTo(rec)
 }
 
-// MessageTrace is where the history has the record of a message.
+// MessageTrace returns the history index key of a message.
 func MessageTrace(slot uint16, key coupon.Hash) uint64 {
 	return ReceiptTrace(KindMessage, slot, messageAnchor, key)
 }

@@ -6,12 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// A shop that moves here brings along what was redeemed before, so that its customers are not new. Such a redemption has
-// happened: no check stands in its way, and it may be of a code that is used up, over or deleted. It counts for its
-// customer, and takes nothing else. What it says that a card has paid was off the balance before the card came here.
+// Historical redemptions are imported during a migration, so that existing customers do not count
+// as new. They bypass the usual checks: the code may be exhausted, expired or deleted. They count
+// only for the customer. Card payments are already reflected in the imported balance.
 //
-// The way is that of a redemption (apply_redeem.go), with its key and once for its order. The record is a KindRedeem with
-// TagPast. A rollback gives back what the record says: to the customer her use, and to a card what it paid.
+// They follow the normal redemption path, including deduplication by key and order, and write a
+// KindRedeem record with TagPast. A rollback refunds the customer's use and the card payment.
 
 func (s *Shard) applyPast(h *Header, body []byte, r *Reply) error {
 	o := &s.deciding
@@ -23,7 +23,7 @@ func (s *Shard) applyPast(h *Header, body []byte, r *Reply) error {
 	return s.redeem(h, o, len(body), r)
 }
 
-// decodePast reads an Order of one code, without a session, which takes uses of meters and nothing else.
+// decodePast decodes an Order that has one code, no session and only use counters.
 func decodePast(b []byte, r *Order, customer *Customer) error {
 	if err := decodeOrder(b, r, customer); err != nil {
 		return err
@@ -39,13 +39,13 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 	return nil
 }
 
-// isPast reports a part that says that it has happened before the shop moved here.
 func (p *Part) isPast() bool { return HasField(p.Details, TagPast) }
 
-// tellsPast reports a part that takes no use and no money. Only two kinds of commands are believed that.
+// tellsPast reports whether p consumes no use or balance. Only KindPast and KindReplace may contain
+// such parts.
 func (o *redemption) tellsPast(p *Part) bool { return o.past || o.replaces != nil && p.isPast() }
 
-// examinePast refuses what cannot have happened: a redemption of somebody else's code, and a payment by no card.
+// examinePast declines codes outside the project and payments by codes that are not cards.
 func (s *Shard) examinePast(o *redemption) coupon.Outcome {
 	s.noteReserved(o)
 	p, v := &o.Parts[0], &o.codes[0].view
@@ -58,8 +58,8 @@ func (s *Shard) examinePast(o *redemption) coupon.Outcome {
 	return coupon.OK
 }
 
-// tooMuchBack reports a card that cannot hold what a redemption of the past gives back: no redemption here has taken that
-// from it.
+// tooMuchBack reports whether refunding a historical redemption, which never debited the card here,
+// would exceed the maximum balance.
 func (s *Shard) tooMuchBack(b *refund) bool {
 	if !b.isGift() || !b.red.IsPast() {
 		return false

@@ -6,15 +6,15 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// ChangePending adds pending points to the card at (Header.Slot, Ordinal), or changes those with an
-// ID: by an amount, to nothing when it takes all of them; or has them come now.
+// ChangePending adds pending points to the card at (Header.Slot, Ordinal), or adjusts or activates
+// an existing entry. An entry adjusted to zero is removed.
 type ChangePending struct {
 	Ordinal, Project uint32
-	ID               coupon.ID // zero: new ones
+	ID               coupon.ID // zero for a new entry
 	Amount           int64
-	From, Until      int64 // of new ones, as in Pending
+	From, Until      int64 // new entries only; see Pending
 	Now              bool
-	Details          []byte // of its record, and of that by which the points come
+	Details          []byte // for this record and the activation record
 }
 
 func (r *ChangePending) fields(c *coder) *coder {
@@ -58,15 +58,15 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 	case !v.InPoints(), q.ID == (coupon.ID{}) && len(all) == PendingMax, at >= 0 && all[at].Amount+q.Amount < 0:
 		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
 		return nil
-	case q.ID != (coupon.ID{}) && at < 0: // they came already, or are gone
+	case q.ID != (coupon.ID{}) && at < 0: // already activated or removed
 		r.Outcome = coupon.LookAgain
 		return nil
 	case s.full(len(body) + len(v.pending) + recordRoom):
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
-	for i := range all { // the block may be another one soon
+	// ---- no declines below this line ----
+	for i := range all { // the block may be reallocated
 		all[i].Details = slices.Clone(all[i].Details)
 	}
 	s.noteEnded(h, row, v)

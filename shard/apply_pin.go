@@ -6,22 +6,23 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Every PIN that somebody gives is a command, the right one too (S16). Were it compared in memory and only the wrong ones
-// written down, a thousand requests at once would all be compared before the first was counted.
+// Every PIN attempt is a command, even a correct one (S16). Otherwise many concurrent guesses could
+// be compared before the first failure was counted.
 
 const (
-	// PINVersion is the active version of the log since which cards have PINs.
+	// PINVersion is the first log version that supports PINs.
 	PINVersion = 3
-	// After each pinTriesMax wrong ones in a row the card waits: first pinWaitMillis, then twice as long each time. It is never
-	// locked for good, or strangers could lock cards. At the longest wait four digits last for years.
+	// Every pinTriesMax consecutive failures lock the card, for pinWaitMillis at first and doubling
+	// each time. The lockout is never permanent, or anyone could disable a card. At the maximum,
+	// guessing four digits takes years.
 	pinTriesMax      = 3
 	pinWaitMillis    = 10 * 60_000
 	pinWaitMaxMillis = 24 * 3_600_000
-	// pinDoublingsMax is more than it takes to get from the first wait to the longest.
+	// pinDoublingsMax is enough to reach the longest lockout.
 	pinDoublingsMax = 8
 )
 
-// TryPIN asks whether a PIN is that of the card at (Header.Slot, Ordinal). Typed has the salt of the card.
+// TryPIN checks a PIN against the card at (Header.Slot, Ordinal). Typed must use the card's salt.
 type TryPIN struct {
 	Ordinal uint32
 	Project uint32
@@ -37,8 +38,8 @@ func (r *TryPIN) fields(c *coder) *coder {
 // AppendTryPIN appends the body to dst.
 func AppendTryPIN(dst []byte, r *TryPIN) []byte { return r.fields(writing(dst)).out }
 
-// applyTryPIN answers OK, WrongPIN or PINWait, and LookAgain where the card is not as it was read. It leaves no record
-// and takes no memory. The same wrong PIN again counts once, so the command can be repeated.
+// applyTryPIN replies OK, WrongPIN, PINWait, or LookAgain if the card has changed. It writes no
+// record and uses no memory. Repeating a wrong PIN counts once, so retries are safe.
 func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
 	var q TryPIN
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -63,7 +64,7 @@ func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.PINWait
 		return nil
 	}
-	// ---- nothing refuses below this line, but the PIN may be wrong ----
+	// ---- no declines below this line, but the PIN may be wrong ----
 	kept := s.ownExtra(h.Slot, q.Ordinal, row).pin()
 	pin, tries := kept.read()
 	if pin == q.Typed {
@@ -75,7 +76,8 @@ func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// after counts a wrong PIN. A page sends the same one again with each change of the cart.
+// after counts a failure unless it repeats the last one: checkouts resend the PIN on every cart
+// change.
 func (t pinTries) after(wrong coupon.PIN, now int64) pinTries {
 	if t.newest == uint32(wrong.Hash) {
 		return t
@@ -90,7 +92,7 @@ func (t pinTries) after(wrong coupon.PIN, now int64) pinTries {
 	return t
 }
 
-// patchPIN does what an update says of the PIN. Each of these forgets what was tried.
+// patchPIN applies an update to the PIN. Any such change resets the failure count.
 func (sp *Spec) patchPIN(q *Update) {
 	switch {
 	case !q.Set.PIN.IsZero():

@@ -4,12 +4,11 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// How a code becomes a customer's. Somebody who asks again, under a name or because one is
-// all that there is for him, gets what he has; a code that somebody else got meanwhile is
-// Reevaluate, and the proposer looks for another one. So of a crowd that asks at once each
-// gets a code of his own, and nobody two.
+// Publishing assigns codes to a customer. A repeated request, by source or under Once, returns the
+// existing publication. If a candidate was assigned concurrently, the reply is Reevaluate and the
+// proposer picks another, so concurrent customers each get a distinct code.
 
-// applyPublish gives all codes or none.
+// applyPublish assigns all codes or none.
 func (s *Shard) applyPublish(h *Header, body []byte, r *Reply) error {
 	q := &s.publishBody
 	if err := decodePublish(body, q); err != nil {
@@ -45,12 +44,11 @@ func (s *Shard) applyPublish(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.publishAll(h, q, dead, r)
 	return nil
 }
 
-// ownsPublication reports whether everything that the publication touches lives here.
 func (s *Shard) ownsPublication(q *Publish) bool {
 	owned := s.owns(q.Customer.Slot) && (q.Source.IsZero() || s.owns(q.Source.Slot()))
 	for _, p := range q.Codes {
@@ -62,8 +60,8 @@ func (s *Shard) ownsPublication(q *Publish) bool {
 	return owned
 }
 
-// publishedBefore answers with the publication that there is already. A name that another
-// customer or another code has is refused, with ScopeCustomer: it is not about a new code.
+// publishedBefore replays an existing publication. A source that belongs to another customer or
+// code is declined with ScopeCustomer, to distinguish it from a duplicate code.
 func (s *Shard) publishedBefore(q *Publish, r *Reply) bool {
 	if p, ok := s.publication(q.Source); ok && !q.Source.IsZero() {
 		switch holder, there := s.holderOf(p.code); {
@@ -100,7 +98,7 @@ func (p publication) again(q *Publish, r *Reply) bool {
 	return true
 }
 
-// holds reports whether the customer has a code that is still there.
+// holds reports whether the code exists and is assigned to q's customer.
 func (s *Shard) holds(q *Publish, p CodePlace) bool {
 	holder, there := s.holderOf(p)
 	if holder == (coupon.ID{}) {
@@ -109,7 +107,6 @@ func (s *Shard) holds(q *Publish, p CodePlace) bool {
 	return there && s.isPerson(holder, q.Customer)
 }
 
-// holderOf returns who has a code, and whether there is such a code.
 func (s *Shard) holderOf(p CodePlace) (holder coupon.ID, there bool) {
 	row := s.codeRow(p.Slot, p.Ordinal)
 	if row == nil || row.has(flagDead) {
@@ -124,14 +121,14 @@ func (s *Shard) holderOf(p CodePlace) (holder coupon.ID, there bool) {
 	return holder, true
 }
 
-// isKnown reports a customer who was not forgotten.
+// isKnown reports whether the customer exists and has not been erased.
 func (s *Shard) isKnown(id coupon.ID) bool {
 	row, _ := s.customerOf(s.lead(id))
 	return id != coupon.ID{} && row != nil
 }
 
-// mayPublishAll looks at every code. The answer's Part is the one that stands in the way.
-// dead are the codes that make way for new ones, for each of them.
+// mayPublishAll checks every code and sets r.Part to the first one declined. For each new code it
+// returns the deleted code that it replaces.
 func (s *Shard) mayPublishAll(q *Publish, r *Reply) (dead []foundCode, err error) {
 	for i, p := range q.Codes {
 		if o := s.mayPublish(q, p); o != coupon.OK {
@@ -165,8 +162,8 @@ func (s *Shard) mayPublishAll(q *Publish, r *Reply) (dead []foundCode, err error
 	return dead, nil
 }
 
-// mayPublish refuses a code that is nothing for the customer. One that the proposer chose
-// must be untouched: who has used it or wants to knows it.
+// mayPublish checks that a code can be assigned. One chosen by the proposer must be unused and
+// unreserved, or another shopper has seen it.
 func (s *Shard) mayPublish(q *Publish, p CodePlace) coupon.Outcome {
 	row := s.codeRow(p.Slot, p.Ordinal)
 	if row == nil {
@@ -194,7 +191,6 @@ func (s *Shard) mayPublish(q *Publish, p CodePlace) coupon.Outcome {
 	return coupon.OK
 }
 
-// publishAll writes what was decided.
 func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 	s.tellBloomFilterOf(q.New)
 	var stripes stripeSet
@@ -211,7 +207,7 @@ func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 	}
 	s.lockAll(&stripes)
 	defer s.unlockAll(&stripes)
-	issue := *h // the key is that of the publication
+	issue := *h // the key belongs to the publication
 	issue.Kind, issue.Key, issue.Flags = KindCreate, coupon.Hash{}, 0
 	for i := range q.New {
 		created := s.createCode(&issue, &Create{Project: q.Project, Campaign: q.Campaign, Rules: q.Rules, Code: q.New[i]}, dead[i].row, dead[i].view.Ordinal)
@@ -235,8 +231,8 @@ func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 	r.fill(rec)
 }
 
-// noteHeld makes every code one that the customer is known to have, in the places of those
-// that he has no more. The stripe is held.
+// noteHeld indexes the codes under their customer, reusing obsolete entries. The stripe must be
+// held.
 func (s *Shard) noteHeld(q *Publish, id coupon.ID) {
 	n := 0
 	for _, code := range q.Codes {
@@ -254,8 +250,7 @@ func (s *Shard) noteHeld(q *Publish, id coupon.ID) {
 	}
 }
 
-// give makes the customer the holder of a code, for as long as the publication says. The
-// stripe is held.
+// give sets a code's holder and expiration. The stripe must be held.
 func (s *Shard) give(q *Publish, p CodePlace) {
 	if q.Shared {
 		return

@@ -6,44 +6,39 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// How a shard decides who may redeem: one code or thirty, to use them or to reserve them.
+// A redemption or reservation is decided in a fixed order on every replica: slot ownership,
+// receipt, deadline, fence, validity interval and basis, each code's checks and limits (including
+// the usage of earlier codes in the order), and capacity. Nothing is written until all have passed.
 //
-// The order is fixed and the same on every replica: slots owned → receipt → not_after →
-// fence → interval and basis → code by code the checks in order of precedence (check.go)
-// and the limits (check_limit.go), where what the codes before it take counts already → room →
-// the change (apply_redeem_use.go). Up to the line marked below nothing is written, so that a
-// refusal leaves nothing behind.
-//
-// A refusal that only other sessions cause is told when nothing else refuses, whatever
-// code it is about: else the caller would wait for what never comes (P6).
+// LockedBySession is reported only if no code is declined for another reason. Otherwise the caller
+// would wait for a retry that cannot succeed (P6).
 
-// redemption is what is being decided. Its memory serves the next one.
+// redemption holds the order being decided. It is reused between commands.
 type redemption struct {
 	Order
-	asItIs   bool // a card pays what it has at this moment: no other code counts on it
+	asItIs   bool // a card pays from its current balance; no other code depends on it
 	codes    []foundCode
-	customer coupon.ID    // also one who is created by this command
-	creates  bool         // this command creates the customer
-	listed   bool         // it has happened before a restore, so the code had not ended: coupon.ListedFingerprintVersion
+	customer coupon.ID // may be created by this command
+	creates  bool
+	listed   bool         // reconciled after a restore, so expiration is ignored
 	needs    bool         // FlagNeeds
-	own      *reservation // what the session has reserved, or nil
+	own      *reservation // the session's reservation, or nil
 	meters   map[coupon.Hash]limitUse
 	views    []MeterView
 	stripes  stripeSet
 	children []coupon.ID
 	takes    []taken
 	details  []byte
-	replaces *replacing // of a Replace; else nil
-	past     bool       // it has happened before the shop moved here, see apply_past.go
+	replaces *replacing // nil unless KindReplace
+	past     bool
 }
 
 type foundCode struct {
-	row  codeRow // nil: there is none
+	row  codeRow
 	view CodeView
 }
 
-// applyRedeem reads the compact form of an order: one code, and nothing but its own
-// counters.
+// applyRedeem applies the compact form of an order: one code, using only its own counters.
 func (s *Shard) applyRedeem(h *Header, body []byte, r *Reply) error {
 	o, q := &s.deciding, &s.redeemBody
 	if err := decodeRedeem(body, q, &s.customerBody); err != nil {
@@ -67,7 +62,7 @@ func (s *Shard) applyOrder(h *Header, body []byte, r *Reply) error {
 	return s.redeem(h, o, len(body), r)
 }
 
-// redeem uses or reserves all codes or none. size is that of the command's body.
+// redeem redeems or reserves all codes or none. size is the length of the command body.
 func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	for i := range o.Parts {
 		p := &o.Parts[i]
@@ -95,7 +90,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		return nil
 	}
 	if o.asItIs && o.codes[0].row == nil {
-		r.Outcome = coupon.NotFound // whoever the customer is
+		r.Outcome = coupon.NotFound // regardless of the customer
 		return nil
 	}
 	if !s.holdsStill(h, o) {
@@ -119,7 +114,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	if o.ReserveUntil != 0 {
 		s.reserve(h, o, r)
 	} else {
@@ -128,7 +123,6 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	return nil
 }
 
-// ownsOrder reports whether everything that the order touches lives here.
 func (s *Shard) ownsOrder(o *redemption) bool {
 	owned := (o.NewCustomer == nil || s.ownsNames(o.NewCustomer)) && (o.replaces == nil || o.replaces.owned(s))
 	for i := range o.Parts {
@@ -141,14 +135,14 @@ func (s *Shard) ownsOrder(o *redemption) bool {
 	return owned
 }
 
-// readCodes finds every code, and returns the highest fence of them all.
+// readCodes loads the order's codes and returns their highest fence.
 func (s *Shard) readCodes(o *redemption) (fence uint64) {
 	fence = s.projectFence(o.Project)
 	o.codes = slices.Grow(o.codes[:0], len(o.Parts))[:len(o.Parts)]
 	for i := range o.Parts {
 		p, c := &o.Parts[i], &o.codes[i]
 		if c.row = s.codeRow(p.Slot, p.Ordinal); c.row == nil {
-			c.view = CodeView{} // there was another one here
+			c.view = CodeView{}
 			continue
 		}
 		s.view(p.Slot, p.Ordinal, c.row, &c.view)
@@ -157,8 +151,8 @@ func (s *Shard) readCodes(o *redemption) (fence uint64) {
 	return fence
 }
 
-// holdsStill reports whether what was evaluated still is so: the codes, the customer, what
-// the customer ordered before, the periods. It finds out who the customer is.
+// holdsStill resolves the customer and reports whether the codes, customer, order history and limit
+// periods still match the evaluation.
 func (s *Shard) holdsStill(h *Header, o *redemption) bool {
 	for i := range o.Parts {
 		p, c := &o.Parts[i], &o.codes[i]
@@ -174,7 +168,7 @@ func (s *Shard) holdsStill(h *Header, o *redemption) bool {
 			o.customer = s.nextID(slot, uint32(s.slots[slot].events.len())+1)
 		}
 		if o.NewCustomer.Fresh && (!o.creates || s.anyTaken(o.NewCustomer.Names)) {
-			return false // somebody else created the customer first
+			return false // created concurrently
 		}
 	}
 	if h.Flags&FlagPast != 0 && !o.creates && !s.pastStands(h.Seen, o.customer) {
@@ -189,8 +183,8 @@ func (s *Shard) holdsStill(h *Header, o *redemption) bool {
 	return s.periodsLast(o) && (o.ReserveUntil == 0 || o.ReserveUntil > s.now)
 }
 
-// periodsLast reports whether every limit still counts in the period that it was looked at
-// in. One that is over does for what the order's own session has reserved in it.
+// periodsLast reports whether every limit's period is still current. An elapsed period is accepted
+// for usage that the order's session reserved in it.
 func (s *Shard) periodsLast(o *redemption) bool {
 	for i := range o.Parts {
 		p := &o.Parts[i]

@@ -2,18 +2,18 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// limitUsesKept is how many meters an order may have had for its table to serve the next
-// one: to clear a large one costs more than a small one is worth.
+// limitUsesKept is the largest meter map worth reusing; clearing a larger one costs more than
+// allocating.
 const limitUsesKept = 64
 
-// limitUse is what this order has to do with a meter so far.
+// limitUse is the current order's effect on one meter.
 type limitUse struct {
 	own   int64 // reserved by its own session
-	asked int64 // by what comes before in it
-	freed int64 // given back by a Replace
+	asked int64 // by earlier parts of the order
+	freed int64 // refunded by a Replace
 }
 
-// examineAll runs the checks on every code. The reply says what refused.
+// examineAll checks every code and stores any decline in r.
 func (s *Shard) examineAll(o *redemption, r *Reply) {
 	if o.past {
 		r.Outcome = s.examinePast(o)
@@ -23,7 +23,7 @@ func (s *Shard) examineAll(o *redemption, r *Reply) {
 	if o.replaces != nil {
 		s.noteFreed(o)
 	}
-	var locked Reply // the first refusal that only other sessions cause
+	var locked Reply // first decline caused only by other sessions
 	for i := range o.Parts {
 		keeps := o.Parts[i].Keeps
 		if keeps && !s.takesNoMore(&o.Parts[i]) {
@@ -61,7 +61,7 @@ func (s *Shard) examineAll(o *redemption, r *Reply) {
 	}
 }
 
-// examinePart is ExaminePart for a part of an order, whose takes count for those behind.
+// examinePart runs ExaminePart and accumulates the part's usage for later parts.
 func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 	p, v := &o.Parts[i], &o.codes[i].view
 	if v.Found {
@@ -100,7 +100,7 @@ func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 	return ExaminePart(v, f, p, o.views, nil)
 }
 
-// noteReserved notes what the order's own session has reserved.
+// noteReserved resets o.meters and loads the session's own reservation.
 func (s *Shard) noteReserved(o *redemption) {
 	if o.meters == nil || len(o.meters) > limitUsesKept {
 		o.meters = map[coupon.Hash]limitUse{}
@@ -121,8 +121,7 @@ func (s *Shard) noteReserved(o *redemption) {
 	}
 }
 
-// meterView is what a take meets: what others used and reserved, and the codes before it in
-// this order took.
+// meterView returns a meter's state, including the usage of earlier parts.
 func (s *Shard) meterView(o *redemption, p *Part, t *Take) (v MeterView) {
 	for _, person := range s.persons(o.customer) {
 		name := t.meterOf(p.Campaign, person)
@@ -147,8 +146,7 @@ func (s *Shard) usedOf(campaign uint32, t *Take, name coupon.Hash) int64 {
 	return 0
 }
 
-// holdsGift reports whether the card still pays what was evaluated from its balance.
-// The codes behind it in the order count on it.
+// holdsGift reports whether the card still pays the evaluated amount, on which later parts depend.
 func (p *Part) holdsGift(v *CodeView) bool {
 	if !v.IsGift {
 		return p.Gift == 0
@@ -156,11 +154,11 @@ func (p *Part) holdsGift(v *CodeView) bool {
 	return p.GiftAsked != 0 || min(p.GiftMax, v.free()) == p.Gift
 }
 
-// hasRoom reports whether what the order leaves behind fits. All records, rows and
-// reservations together take less than the body and recordRoom.
+// hasRoom reports whether the order fits in memory. Its records, rows and reservations need less
+// than the body plus recordRoom.
 func (s *Shard) hasRoom(o *redemption, body int) bool {
 	for i := range o.codes {
-		if v := &o.codes[i].view; v.lots != nil || v.pending != nil || v.Come != 0 { // its records may say all of them
+		if v := &o.codes[i].view; v.lots != nil || v.pending != nil || v.Come != 0 { // the records may list every lot
 			extra := s.extraOf(o.Parts[i].Slot, o.codes[i].row)
 			body += 2 * (extra.lots().size() + extra.pendings().size())
 		}
@@ -207,8 +205,8 @@ func (s *Shard) addsPermanentState(o *redemption) bool {
 	return o.creates
 }
 
-// provisionalID stands for a customer who comes into being with this redemption: not
-// nobody, and nobody's equal. One without a name is nobody to whoever asks.
+// provisionalID returns a nonzero placeholder that matches no existing customer, or zero for an
+// anonymous customer.
 func (q *Customer) provisionalID() coupon.ID {
 	if q.Nameless {
 		return coupon.ID{}

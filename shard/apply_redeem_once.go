@@ -8,22 +8,21 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Once for an order (P3). A shop that has no keys sends a paid order again at each later
-// change of it, for weeks. So a redemption with FlagOrder is found by its code and the
-// shop's number of the order for as long as it is kept and stands: here while its record
-// is in memory, and in the history by its proposer, who says in Header.Seen how far the
-// journal had come when the look began. The way is made from the record alone.
+// Deduplication by order (P3). Shops without idempotency keys resend a paid order whenever it
+// changes, for weeks. A FlagOrder redemption is therefore indexed by code and order source ID until
+// it is rolled back. The shard checks records in memory; the proposer checks the history as of
+// Header.Seen. The index is derived from the records.
 //
-// A single-use code without an extra block leads to its last redemption itself. Every other has
-// an entry among the receipts of its slot, under a hash of its own.
+// A single-use code without an extra block points to its last redemption. Other codes have an entry
+// in the slot's receipt index.
 
-// orderWayBytes is what the way counts in the budget: an entry of an index.
+// orderWayBytes is the budget cost of one index entry.
 const orderWayBytes = 11
 
-// once reports a command that redeems only what its order has not redeemed yet.
+// once reports whether the command is deduplicated by order.
 func (h *Header) once() bool { return h.Flags&FlagOrder != 0 && h.Flags&(FlagDerived|FlagOnce) != 0 }
 
-// onceFor is once for one of the codes. A card may pay several times for an order, under keys of their own.
+// onceFor is Header.once for one code. A card may pay for an order repeatedly under distinct keys.
 func (s *Shard) onceFor(h *Header, slot uint16, ordinal uint32, row codeRow) bool {
 	if !h.once() || row == nil {
 		return false
@@ -35,13 +34,12 @@ func (s *Shard) onceFor(h *Header, slot uint16, ordinal uint32, row codeRow) boo
 	return !s.codeView.IsGift
 }
 
-// orderHash places a redemption under its code and the shop's number of the order.
 func orderHash(ordinal uint32, source []byte) uint64 {
 	return xxhash.Sum64(source) ^ seqHash(uint64(ordinal)|1<<40)
 }
 
-// OrderNumber is the shop's number of the order that a redemption is remembered by; nil for
-// none. Records from before FlagOrder are, where their key came from the body.
+// OrderNumber returns the order source ID by which a redemption is indexed, or nil. Records that
+// predate FlagOrder have one if their key was derived from the body.
 func (r *Record) OrderNumber() []byte {
 	if r.Kind != KindRedeem || r.Flags&(RecordOrder|RecordDerived) == 0 {
 		return nil
@@ -49,8 +47,9 @@ func (r *Record) OrderNumber() []byte {
 	return DetailOf(r.Details, TagOrderSource)
 }
 
-// redeemedFor finds the redemption of a code that stands for an order of the shop, or nil.
-// The record that it is in becomes rec. With past one of the past does, too, that was given back: it is not written twice.
+// redeemedFor returns the code's active redemption for an order, or nil, and decodes it into rec.
+// If past is set, rolled-back historical redemptions also match, so that they are not imported
+// twice.
 func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []byte, past bool, rec *Record) front {
 	stands := func(f front) bool {
 		if f == nil || f.kind() != KindRedeem || DecodeRecord(f, rec) != nil || rec.Ordinal != ordinal || !bytes.Equal(rec.OrderNumber(), source) {
@@ -68,7 +67,7 @@ func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []b
 		}
 		return nil
 	}
-	oldest := uint64(0) // of several, by keys of their own: whatever the order of the index
+	oldest := uint64(0) // keeps the result independent of index order
 	s.slots[slot].receipts.find(s.memoryOf(slot), orderHash(ordinal, source), func(seq uint64) bool {
 		if (oldest == 0 || seq < oldest) && stands(s.journal.read(seq)) {
 			oldest = seq
@@ -82,9 +81,8 @@ func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []b
 	return f
 }
 
-// settleOnce answers a command that redeems once for an order, if its code is redeemed for
-// it: with the first outcome, or with a conflict if it was another request. LookAgain if the
-// proposer cannot have seen all that was archived. False: nothing stands in its way.
+// settleOnce deduplicates by order and reports whether r is final: a replay, KeyConflict for a
+// different request, or LookAgain if the proposer may have missed archived records.
 func (s *Shard) settleOnce(h *Header, slot uint16, ordinal uint32, details []byte, amount int64, r *Reply) bool {
 	row := s.codeRow(slot, ordinal)
 	if !s.onceFor(h, slot, ordinal, row) {
@@ -101,9 +99,9 @@ func (s *Shard) settleOnce(h *Header, slot uint16, ordinal uint32, details []byt
 	case !rec.SameOrder(h.FingerprintVersion, h.Fingerprint, amount):
 		r.Outcome = coupon.KeyConflict
 		return true
-	case rec.Flags&RecordChild != 0: // the answer is the record of the whole
+	case rec.Flags&RecordChild != 0: // reply with the parent
 		if f = s.event(rec.Ref); f == nil || DecodeRecord(f, &rec) != nil {
-			r.Outcome = coupon.LookAgain // it was archived, and the proposer reads it
+			r.Outcome = coupon.LookAgain // archived; the proposer must read it
 			return true
 		}
 	}
@@ -111,9 +109,8 @@ func (s *Shard) settleOnce(h *Header, slot uint16, ordinal uint32, details []byt
 	return true
 }
 
-// SameOrder reports whether a request that redeems once for an order is the one that left the
-// record. Of what the first release redeemed under a key of its own, and of what a list has brought
-// back, only the amount of the order can be compared.
+// SameOrder reports whether a request deduplicated by order matches r. Only the amount can be
+// compared for reconciled records and for keyed redemptions of the first release.
 func (r *Record) SameOrder(version uint8, fingerprint uint64, amount int64) bool {
 	if r.FPVersion == coupon.ListedFingerprintVersion {
 		return r.Fingerprint == 0 || r.Fingerprint == uint64(amount)
@@ -124,13 +121,12 @@ func (r *Record) SameOrder(version uint8, fingerprint uint64, amount int64) bool
 	return r.Order == amount
 }
 
-// ByOrder reports a fingerprint of what makes a paid order the same, whether the request had
-// a key of its own or not.
+// ByOrder reports whether r has an order fingerprint, with or without an explicit key.
 func (r *Record) ByOrder() bool {
 	return r.FPVersion == coupon.OrderFingerprintVersion || r.FPVersion == coupon.KeyedOrderFingerprintVersion
 }
 
-// rememberOrder makes the way to a redemption by its order. The stripe is held.
+// rememberOrder indexes a redemption by its order. The stripe must be held.
 func (s *Shard) rememberOrder(slot uint16, rec *Record) {
 	if source := rec.OrderNumber(); len(source) > 0 && s.codeRow(slot, rec.Ordinal).has(flagExtra) {
 		s.slots[slot].receipts.add(s.memoryOf(slot), orderHash(rec.Ordinal, source), rec.Seq)
@@ -146,7 +142,7 @@ func (s *Shard) rememberOrderOf(slot uint16, f front) {
 	}
 }
 
-// disownOrder takes the way away that rememberOrder made, if there is one. The stripe is held.
+// disownOrder undoes rememberOrder. The stripe must be held.
 func (s *Shard) disownOrder(f front) {
 	if f.kind() != KindRedeem || f.flags()&(RecordOrder|RecordDerived) == 0 {
 		return
@@ -161,8 +157,8 @@ func (s *Shard) disownOrder(f front) {
 	}
 }
 
-// orderWay is what the way to the record counts. Commands from before FlagOrder were
-// accepted without it, and are again in every replay (S1).
+// orderWay returns the budget cost of r's order index entry. It is 0 for commands that predate
+// FlagOrder, which must replay unchanged (S1).
 func (r *Record) orderWay() int {
 	if r.Flags&RecordOrder == 0 {
 		return 0

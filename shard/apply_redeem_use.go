@@ -5,12 +5,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
 
-// What an order that passed the checks leaves behind. Where one code was asked for: the record
-// that a Redeem would leave. Where several were, though one alone be applied: a record of
-// the order, which is the receipt and names the others, and behind it one redemption for
-// each code, so that a ledger, a list or a rollback of one of them knows nothing of orders.
+// A request for one code writes one redemption record. A request for several writes a parent
+// record, which is the receipt, followed by a redemption per applied code, even if only one
+// applies. Ledgers, lists and single rollbacks can therefore ignore orders.
 
-// reserve makes the order the reservation of its session, in the place of the one before.
+// reserve replaces the session's reservation with the order.
 func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 	made := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
 	for i := range o.Parts {
@@ -31,8 +30,8 @@ func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 	*r = Reply{ReservedUntil: made.until, Customer: o.customer}
 }
 
-// taken appends the meters that a part takes of, under their final names. A
-// campaign's own counters are given back with the redemption itself.
+// taken appends the resolved meters that a part uses. Campaign counters are omitted, because a
+// rollback always refunds them.
 func (o *redemption) taken(all []taken, part int) []taken {
 	p := &o.Parts[part]
 	for i := range p.Takes {
@@ -48,14 +47,13 @@ func (o *redemption) taken(all []taken, part int) []taken {
 	return all
 }
 
-// createCustomerOf creates the customer of the order. The stripe is held.
+// createCustomerOf creates the order's customer. The stripe must be held.
 func (s *Shard) createCustomerOf(h *Header, o *redemption) {
 	o.NewCustomer.Project = o.Project
 	id := s.createCustomer(h, o.NewCustomer)
 	invariant.Check(id == o.customer, "S1: a customer was created under another id than the order counted with")
 }
 
-// useAll redeems every code of the order.
 func (s *Shard) useAll(h *Header, o *redemption, r *Reply) {
 	s.stripesOf(h, o)
 	s.lockAll(&o.stripes)
@@ -92,7 +90,6 @@ func (s *Shard) useAll(h *Header, o *redemption, r *Reply) {
 	s.swapReservationLocked(o.own, nil)
 }
 
-// stripesOf names every slot that the order changes.
 func (s *Shard) stripesOf(h *Header, o *redemption) {
 	o.stripes = stripeSet{}
 	o.stripes.add(h.Slot)
@@ -116,8 +113,7 @@ func (s *Shard) stripesOf(h *Header, o *redemption) {
 	}
 }
 
-// recordOrder writes the record of the order as a whole, ahead of the redemptions that
-// it names.
+// recordOrder writes the parent record, which precedes its redemptions.
 func (s *Shard) recordOrder(h *Header, o *redemption, r *Reply) {
 	rec := s.newRecord(h)
 	rec.Kind = KindOrder
@@ -140,8 +136,8 @@ func (s *Shard) recordOrder(h *Header, o *redemption, r *Reply) {
 	r.fill(rec)
 }
 
-// planIDs fills in the ids that the next records of the slots will get, in their order,
-// behind one record of the slot first.
+// planIDs predicts the IDs of the next records in the given slots, assuming that one record in slot
+// first precedes them.
 func (s *Shard) planIDs(first uint16, ids []coupon.ID) {
 	for i := range ids {
 		n := s.slots[ids[i].Slot].events.len() + 1
@@ -157,8 +153,7 @@ func (s *Shard) planIDs(first uint16, ids []coupon.ID) {
 	}
 }
 
-// startDetails begins the details of a record, to which the shard appends: with the request's,
-// and with the session if the record is to say that it was used up.
+// startDetails resets o.details to the request's details and, optionally, the consumed session.
 func (o *redemption) startDetails(request []byte, session bool) {
 	o.details = append(o.details[:0], request...)
 	if session {
@@ -166,7 +161,7 @@ func (o *redemption) startDetails(request []byte, session bool) {
 	}
 }
 
-// useOne redeems one code; parent is the order's record, zero for a code alone.
+// useOne redeems one code. parent is zero if there is no parent record.
 func (s *Shard) useOne(h *Header, o *redemption, i int, parent coupon.ID, r *Reply) {
 	p, c := &o.Parts[i], &o.codes[i]
 	rec := s.newRecord(h)
@@ -192,7 +187,7 @@ func (s *Shard) useOne(h *Header, o *redemption, i int, parent coupon.ID, r *Rep
 	var left lots
 	past := o.tellsPast(p)
 	if past {
-		s.ownExtra(p.Slot, p.Ordinal, c.row) // by which it is found again, though the code has no use
+		s.ownExtra(p.Slot, p.Ordinal, c.row) // needed to index a redemption that consumes no use
 	} else if c.view.lots != nil {
 		var spent lots
 		left, spent = c.view.lots.take(rec.Gift, 0)
@@ -215,7 +210,6 @@ func (s *Shard) useOne(h *Header, o *redemption, i int, parent coupon.ID, r *Rep
 	invariant.Check(rec.ID == o.children[i], "S6: a redemption got another id than its order names")
 }
 
-// chargeAll takes of every meter of a part.
 func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 	p := &o.Parts[part]
 	for k := range p.Takes {
@@ -235,7 +229,6 @@ func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 	}
 }
 
-// redemption fills in what one use of a code leaves.
 func (rec *Record) redemption(o *redemption, p *Part, v *CodeView) {
 	gift := int64(0)
 	if v.IsGift {
@@ -257,7 +250,7 @@ func (rec *Record) redemption(o *redemption, p *Part, v *CodeView) {
 		"S5: a use above the limit or the balance")
 }
 
-// countUse commits the record, writes the code's new counts and remembers the receipt.
+// countUse commits rec and updates the code and per-customer counts.
 func (s *Shard) countUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	s.commit(slot, rec)
 	s.countCode(slot, row, v, rec)
@@ -266,12 +259,12 @@ func (s *Shard) countUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	}
 }
 
-// countCode writes the code's new count and remembers the receipt.
+// countCode updates the code's counts and indexes the receipt.
 func (s *Shard) countCode(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	if v.Limit == 1 && !row.has(flagExtra) {
 		s.touch(slot, tableCodes, v.Ordinal, row)
 		if old := s.journal.read(row.lastUse()); old != nil {
-			s.remember(slot, old) // used, rolled back, used again: the first key keeps its answer
+			s.remember(slot, old) // reused after a rollback: preserve the earlier receipt
 		}
 		row.setUse(row.use()&^useMask | flagUsed | rec.Seq)
 		row.bump()

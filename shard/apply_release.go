@@ -6,12 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Sessions. What one reserves counts against every limit and balance for everybody but
-// itself, until it is replaced, used up, let go or over. Over is exact: what ended by
-// replicated time is gone before any command of an entry is decided (P9). Nothing was
-// consumed, so the journal has no record of it.
+// A reservation counts against limits and balances for all other sessions until it is replaced,
+// consumed, released or expired. Expiration follows replicated time and precedes every command of
+// an entry (P9). Reservations write no journal records.
 
-// swapReservation puts one reservation in the place of another at one instant; either may be nil.
+// swapReservation atomically replaces old with h. Either may be nil.
 func (s *Shard) swapReservation(old, h *reservation) {
 	s.meta.Lock()
 	defer s.meta.Unlock()
@@ -30,16 +29,16 @@ func (s *Shard) swapReservationLocked(old, h *reservation) {
 	}
 }
 
-// expire lets go every reservation that is over. Each was paid for by the command that
-// made it, and reservedUnitsMax bounds how many there are at once.
+// expire releases expired reservations. The cost is amortized over their creation and bounded by
+// reservedUnitsMax.
 func (s *Shard) expire() {
 	for q := &s.reservations.queue; len(*q) > 0 && (*q)[0].until <= s.now; {
 		s.swapReservation((*q)[0], nil)
 	}
 }
 
-// shiftReservations moves the end of every reservation by so many milliseconds. A snapshot that is
-// being written keeps the old ones.
+// shiftReservations moves every expiration by the given milliseconds. It copies reservations, since
+// a snapshot may be reading them.
 func (s *Shard) shiftReservations(by int64) {
 	for _, old := range slices.Clone(s.reservations.queue) {
 		moved := *old
@@ -48,7 +47,6 @@ func (s *Shard) shiftReservations(by int64) {
 	}
 }
 
-// applyRelease lets a session go, or one code of it.
 func (s *Shard) applyRelease(h *Header, body []byte, r *Reply) error {
 	var q Release
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -70,13 +68,13 @@ func (s *Shard) applyRelease(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.NotFound
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.swapReservation(old, rest)
 	return nil
 }
 
-// fillReserved fills in what other sessions have reserved of a code. own is the session that asks, or
-// nil. For Apply's goroutine, or under meta.
+// fillReserved adds reservation totals to v. own is the caller's reservation, or nil. It requires
+// the Apply goroutine or meta.
 func (s *Shard) fillReserved(v *CodeView, customer coupon.ID, own *reservation) {
 	x := &s.reservations
 	place := packPlace(v.Slot, v.Ordinal)
@@ -102,8 +100,8 @@ func (s *Shard) fillReserved(v *CodeView, customer coupon.ID, own *reservation) 
 	}
 }
 
-// reservationsOf counts the sessions that a customer has open besides own. For Apply's
-// goroutine, or under meta.
+// reservationsOf counts a customer's reservations other than own. It requires the Apply goroutine
+// or meta.
 func (s *Shard) reservationsOf(customer coupon.ID, own *reservation) (n int64) {
 	for _, person := range s.persons(customer) {
 		n += int64(len(s.reservations.sessions[person]))

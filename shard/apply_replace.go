@@ -8,22 +8,20 @@ import (
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
 
-// How the shard has an order redeem anew. The way is that of a redemption (apply_redeem.go); what the order has taken is
-// out of its way at each check, and is given back in the same step. What is left behind are records as rollbacks and
-// redemptions leave them, so whoever reads them needs to know nothing of this.
+// Replace follows the normal redemption path. The checks exclude the order's existing usage, which
+// is refunded in the same step. It writes ordinary rollback and redemption records.
 //
-// A redemption of the past (apply_past.go) has taken no use and no budget, so it frees none. Where its code stays and takes
-// no more, what has its place is of the past, too, and a card gets back the difference alone. Where it takes more, it is
-// redeemed now, like a code that comes to the order.
+// A historical redemption consumed no use or budget, so it frees none. If its code is retained at
+// no greater value, the replacement is historical too and a card is refunded only the difference.
+// Otherwise the code is redeemed as new.
 
-// replacing is what a Replace adds to a redemption.
 type replacing struct {
 	*Replace
 	sale    Record
 	carried []carriedTake
 }
 
-// carriedTake is what a code that stays goes on taking of a meter, in the period of then.
+// carriedTake is the usage that a retained code keeps in its original period.
 type carriedTake struct {
 	part int
 	taken
@@ -41,7 +39,6 @@ func (s *Shard) applyReplace(h *Header, body []byte, r *Reply) error {
 	return s.redeem(h, o, len(body), r)
 }
 
-// owns reports whether what is replaced lives here.
 func (x *replacing) owned(s *Shard) bool {
 	owned := x.Sale == nil || s.owns(x.SaleSlot)
 	for i := range x.Was {
@@ -50,7 +47,8 @@ func (x *replacing) owned(s *Shard) bool {
 	return owned
 }
 
-// findReplaced finds out what the order has taken, into s.refunds, and refuses where that is not what the proposer saw.
+// findReplaced loads the order's redemptions into s.refunds and checks that they match the
+// proposer's view.
 func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 	x := o.replaces
 	s.refunds = s.refunds[:0]
@@ -63,13 +61,13 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 			return coupon.LookAgain
 		case !known:
 			return coupon.NotFound
-		case b.red.Currency == coupon.Points.Numeric(): // points pay for no order
+		case b.red.Currency == coupon.Points.Numeric(): // points do not pay for orders
 			return coupon.InvalidRollback
 		}
 		switch refusal := s.refundable(h, q, b); {
 		case refusal == coupon.InvalidRollback && s.tooMuchBack(b):
 			return refusal
-		case refusal != coupon.OK: // it was given back
+		case refusal != coupon.OK: // already rolled back
 			return coupon.LookAgain
 		}
 	}
@@ -105,7 +103,7 @@ func (s *Shard) updatedOrReturned(seen uint64, o *redemption) bool {
 	return !s.orderStands(seen, o.Project, order.OrderName())
 }
 
-// noteFreed notes what the order gives back of each limit.
+// noteFreed adds the refunded usage to o.meters.
 func (s *Shard) noteFreed(o *redemption) {
 	free := func(name coupon.Hash, n int64) {
 		m := o.meters[name]
@@ -125,7 +123,7 @@ func (s *Shard) noteFreed(o *redemption) {
 	}
 }
 
-// isFirstFreed reports whether no refund before this one has counted the same order on the meter.
+// isFirstFreed reports whether no earlier refund counted the same order on the meter.
 func (s *Shard) isFirstFreed(at int, t taken) bool {
 	first := true
 	for i := range at {
@@ -136,17 +134,16 @@ func (s *Shard) isFirstFreed(at int, t taken) bool {
 	return first
 }
 
-// isOf reports a refund of the code.
 func (b *refund) isOf(slot uint16, ordinal uint32) bool {
 	return b.red.ID.Slot == slot && b.red.Ordinal == ordinal
 }
 
-// goesOnAs reports a refund whose use the part has from now on.
+// goesOnAs reports whether p inherits the refunded use.
 func (b *refund) goesOnAs(p *Part) bool {
 	return b.isOf(p.Slot, p.Ordinal) && b.red.IsPast() == p.isPast()
 }
 
-// leaveFreed takes out of the view of a code what the order itself has taken of it.
+// leaveFreed removes the order's existing usage from v.
 func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
 	for i := range s.refunds {
 		b := &s.refunds[i]
@@ -163,7 +160,7 @@ func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
 	}
 }
 
-// takesNoMore reports whether a code that stays takes no more money than it has taken, and a use only if it has one.
+// takesNoMore reports whether a retained code needs no more value or uses than before.
 func (s *Shard) takesNoMore(p *Part) bool {
 	var discount, credits int64
 	stays, used := false, false
@@ -177,7 +174,7 @@ func (s *Shard) takesNoMore(p *Part) bool {
 	return stays && used != p.isPast() && p.Applied <= discount && p.Gift <= credits
 }
 
-// carry notes what the codes that stay go on taking, before it is given back with the rest.
+// carry collects the usage of retained codes before it is refunded.
 func (s *Shard) carry(o *redemption) {
 	x := o.replaces
 	for i := range o.Parts {
@@ -196,12 +193,11 @@ func (s *Shard) carry(o *redemption) {
 					x.carried = append(x.carried, carriedTake{i, t, row.until()})
 				}
 			})
-			break // one use goes on, however many there were
+			break // only one use carries over
 		}
 	}
 }
 
-// appendCarried appends the meters that a code goes on taking of.
 func (x *replacing) appendCarried(all []taken, part int) []taken {
 	for _, t := range x.carried {
 		if t.part == part {
@@ -211,7 +207,7 @@ func (x *replacing) appendCarried(all []taken, part int) []taken {
 	return all
 }
 
-// chargeCarried takes of them, as much as the code takes by now.
+// chargeCarried charges the carried meters at the part's new amounts.
 func (s *Shard) chargeCarried(o *redemption, part int) {
 	for _, t := range o.replaces.carried {
 		if t.part == part {
@@ -221,7 +217,8 @@ func (s *Shard) chargeCarried(o *redemption, part int) {
 	}
 }
 
-// leavePaid notes what cards go on having paid in the past. No record takes that from them again, so it is not given back.
+// leavePaid excludes retained historical card payments from the refunds, since they are not debited
+// again.
 func (s *Shard) leavePaid(o *redemption) {
 	for i := range o.Parts {
 		p := &o.Parts[i]
@@ -235,7 +232,7 @@ func (s *Shard) leavePaid(o *redemption) {
 	}
 }
 
-// giveAllBack writes a rollback of each redemption that is replaced, and reads the codes again. The stripes are held.
+// giveAllBack rolls back the replaced redemptions and reloads the codes. The stripes must be held.
 func (s *Shard) giveAllBack(h *Header, o *redemption) {
 	s.carry(o)
 	s.leavePaid(o)
@@ -247,7 +244,7 @@ func (s *Shard) giveAllBack(h *Header, o *redemption) {
 	for i := range o.Parts {
 		ids = append(ids, coupon.ID{Slot: o.Parts[i].Slot})
 	}
-	s.planIDs(coupon.Slots, ids) // behind nothing
+	s.planIDs(coupon.Slots, ids) // no record precedes them
 	next := ids[len(s.refunds):]
 	for i := range s.refunds {
 		b, q, by := &s.refunds[i], &o.replaces.Was[i], Replaced{By: next[0]}
@@ -272,10 +269,10 @@ func (s *Shard) giveAllBack(h *Header, o *redemption) {
 	}
 }
 
-// appendGoesOn says in the details of a redemption whose place it takes.
+// appendGoesOn appends the ID of the redemption that p replaces.
 func (s *Shard) appendGoesOn(details []byte, p *Part) []byte {
 	i := slices.IndexFunc(s.refunds, func(b refund) bool { return b.goesOnAs(p) })
-	if i < 0 { // it was of the past, if it was there
+	if i < 0 { // any predecessor was historical
 		i = slices.IndexFunc(s.refunds, func(b refund) bool { return b.isOf(p.Slot, p.Ordinal) })
 	}
 	if i < 0 {
@@ -284,7 +281,7 @@ func (s *Shard) appendGoesOn(details []byte, p *Part) []byte {
 	return AppendDetail(details, TagGoesOn, binary.LittleEndian.AppendUint64(nil, packID(s.refunds[i].red.ID)))
 }
 
-// writeSale writes the order as the shop has it from now on. The stripes are held.
+// writeSale writes the updated order, if any. The stripes must be held.
 func (s *Shard) writeSale(h *Header, x *replacing) {
 	if x.Sale == nil {
 		return

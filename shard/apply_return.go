@@ -6,10 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// applyReversal undoes an order (KindOrderRollback), or takes goods of it back (KindReturn).
-// It leaves a record of the whole, which is the receipt, and then a rollback of each
-// redemption that has something left. As one rollback does, it passes every fence. After a
-// return of goods each of these rollbacks is a part: the codes stay used.
+// applyReversal applies a KindOrderRollback or KindReturn, ignoring fences. It writes a parent
+// record, which is the receipt, and a rollback for each redemption with value left. A return's
+// rollbacks are partial: the codes remain used.
 func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 	q := &s.reversalBody
 	if err := decodeReversal(h.Kind, body, q); err != nil {
@@ -40,13 +39,12 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.reverseAll(h, q, &order, r)
 	return nil
 }
 
-// ordered reads the record of an order of the project, as redemption does that of a
-// redemption.
+// ordered is Shard.redemption for a parent record.
 func (s *Shard) ordered(h *Header, q *Reversal, rec *Record) (known, missed bool) {
 	if one := q.alone(h); one != nil {
 		known, missed = s.redemption(one, h.Seen, rec)
@@ -61,8 +59,8 @@ func (s *Shard) ordered(h *Header, q *Reversal, rec *Record) (known, missed bool
 	return f != nil && f.kind() == KindOrder && DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
 }
 
-// outdated reports that goods came back since the amounts were found out. The newest may
-// have been archived; then the proposer has seen it, or the order itself would be missed.
+// outdated reports whether another return followed the computation of the amounts. The proposer has
+// seen any archived return, or the order lookup would have missed.
 func (s *Shard) outdated(q *Reversal) bool {
 	if f := s.newestReversal(KindReturn, q.Parent); f != nil {
 		return f.seq() != q.Before
@@ -70,14 +68,14 @@ func (s *Shard) outdated(q *Reversal) bool {
 	return q.Before > s.journal.archived
 }
 
-// reversedSince reports that something of a redemption was given back after a record. What was archived
-// meanwhile the proposer has seen, or the redemption itself would be missed.
+// reversedSince reports whether red was rolled back after the record seen. The proposer has seen
+// any archived rollback, or the redemption lookup would have missed.
 func (s *Shard) reversedSince(red coupon.ID, seen uint64) bool {
 	f := s.newestReversal(KindRollback, red)
 	return f != nil && f.seq() > seen
 }
 
-// refundAll finds out what every redemption of the order has left, into s.refunds.
+// refundAll computes s.refunds for the order's redemptions.
 func (s *Shard) refundAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	children := Children(nil, order)
 	if q.alone(h) != nil {
@@ -88,7 +86,7 @@ func (s *Shard) refundAll(h *Header, q *Reversal, order *Record, r *Reply) {
 		return
 	}
 	s.refunds = slices.Grow(s.refunds[:0], len(q.Children))[:len(q.Children)]
-	left := len(children)+len(q.Children) == 0 // all codes were taken off the order
+	left := len(children)+len(q.Children) == 0 // all codes were removed from the order
 	for i := range q.Children {
 		c, b := &q.Children[i], &s.refunds[i]
 		b.goods = q.Goods
@@ -168,7 +166,7 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	s.repayFromRefunds(h)
 }
 
-// countReversals changes the campaigns' counters for all refunds at one instant.
+// countReversals atomically applies all refunds to the campaign counters.
 func (s *Shard) countReversals() {
 	s.meta.Lock()
 	defer s.meta.Unlock()

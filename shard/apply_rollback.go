@@ -5,10 +5,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
 
-// applyRollback gives a redemption back: the use, the customer's use, the
-// credits, and what it took under limits, in the period in which it took it. It
-// restores what the redemption recorded, not what would be computed today, and
-// passes every fence: undoing is not redeeming.
+// applyRollback refunds a redemption's uses, credits and limit usage, the last in its original
+// period. It restores the recorded amounts without reevaluating and ignores fences.
 func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 	var q Rollback
 	if err := decodeRollback(body, &q); err != nil {
@@ -35,7 +33,7 @@ func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	var stripes stripeSet
 	b.stripesOf(&stripes)
 	s.lockAll(&stripes)
@@ -50,7 +48,6 @@ func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// found says whether what is to be given back was reached in time.
 func (s *Shard) found(h *Header, known, missed bool) coupon.Outcome {
 	switch {
 	case s.now > h.NotAfter:
@@ -63,18 +60,17 @@ func (s *Shard) found(h *Header, known, missed bool) coupon.Outcome {
 	return coupon.OK
 }
 
-// refund is what a rollback, or the return of goods, gives back of a redemption: of a
-// card's credits, else of the discount.
+// refund is the part of a redemption that a rollback or return restores: credits for a card,
+// otherwise discount.
 type refund struct {
 	red    Record
 	amount int64
-	done   int64 // given back before
-	stays  int64 // of the credits: what the card goes on having paid in the past, see leavePaid
-	goods  bool  // only goods came back: the code stays used
-	over   bool  // nothing was left to give back
+	done   int64 // by earlier rollbacks
+	stays  int64 // historical credits that remain paid; see leavePaid
+	goods  bool  // the code remains used
+	over   bool  // nothing was left to refund
 }
 
-// taken is what the redemption took.
 func (b *refund) taken() int64 {
 	if b.isGift() {
 		return b.red.Gift
@@ -84,10 +80,10 @@ func (b *refund) taken() int64 {
 
 func (b *refund) isGift() bool { return b.red.Flags&RecordIsGift != 0 }
 
-// whole reports whether nothing of the redemption is left afterwards.
+// whole reports whether the refund completes the rollback.
 func (b *refund) whole() bool { return !b.goods && b.done+b.amount == b.taken() }
 
-// nothing reports that the redemption stays as it is, and gets no record.
+// nothing reports whether the refund has no effect and needs no record.
 func (b *refund) nothing() bool { return b.over || b.goods && b.amount == 0 }
 
 func (b *refund) credits() int64 {
@@ -107,16 +103,15 @@ func (b *refund) discount() int64 {
 	return 0
 }
 
-// stripesOf adds every slot that the refund changes.
 func (b *refund) stripesOf(stripes *stripeSet) {
 	stripes.add(b.red.ID.Slot)
 	if b.red.Flags&RecordChild != 0 {
-		stripes.add(b.red.Ref.Slot) // the order's key may become free: see noteRollback
+		stripes.add(b.red.Ref.Slot) // the order's key may be released; see noteRollback
 	}
 	eachTaken(&b.red, func(t taken) { stripes.add(t.meter.Slot()) })
 }
 
-// refundable finds out what is left of a redemption and whether that may be given back.
+// refundable computes the amounts of b and checks that the refund is allowed.
 func (s *Shard) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
 	b.done, b.stays, b.over = 0, 0, false
 	f := s.newestReversal(KindRollback, q.Redemption)
@@ -130,14 +125,13 @@ func (s *Shard) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
 		b.done = f.applied()
 	}
 	if !b.ask(q.Amount) || s.now >= h.ValidUntil || s.tooMuchBack(b) {
-		return coupon.InvalidRollback // more than is left, or the project's window is over
+		return coupon.InvalidRollback // exceeds the remainder, or the rollback window has closed
 	}
 	return coupon.OK
 }
 
-// ask says how much goes back; false for more than is left. Goods give back what they
-// can: what was given back by hand before is not given back with them again. Without
-// goods a discount goes back whole.
+// ask sets the refund amount and reports whether it is valid. A return is capped at the remainder.
+// Other refunds must not exceed it, and must cover a discount in full.
 func (b *refund) ask(amount int64) bool {
 	left := b.taken() - b.done
 	switch {
@@ -152,9 +146,8 @@ func (b *refund) ask(amount int64) bool {
 	return true
 }
 
-// redemption reads the record of a redemption of the project: from the journal, or
-// when it was archived, as the command brought it along. missed reports that the command
-// was made before, or without a look at, what was archived since.
+// redemption reads a redemption from the journal or, if archived, from the command. missed is set
+// if the proposer may not have seen all archived records.
 func (s *Shard) redemption(q *Rollback, seen uint64, rec *Record) (known, missed bool) {
 	f := s.event(q.Redemption)
 	if s.isArchived(q.Redemption) {
@@ -166,13 +159,13 @@ func (s *Shard) redemption(q *Rollback, seen uint64, rec *Record) (known, missed
 	return known && s.codeRow(q.Redemption.Slot, rec.Ordinal) != nil, false
 }
 
-// event returns the journal record with a public id, or nil. The stripe is held.
+// event returns the in-memory record with the ID, or nil. The stripe must be held.
 func (s *Shard) event(id coupon.ID) front {
 	if id.Slot >= coupon.Slots {
 		return nil
 	}
 	t := &s.slots[id.Slot]
-	n := uint32(id.Seq) // the generation stands above it
+	n := uint32(id.Seq) // drop the generation
 	if n <= t.archived || uint64(n) > t.events.len() {
 		return nil
 	}
@@ -183,8 +176,8 @@ func (s *Shard) event(id coupon.ID) front {
 	return f
 }
 
-// giveBack writes the record of one rollback and restores every counter of the shard but
-// the campaign's. The stripes are held.
+// giveBack writes one rollback and restores all counters except the campaign's. The stripes must be
+// held.
 func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
 	red, end, slot := &b.red, b.whole(), b.red.ID.Slot
 	row := s.codeRow(slot, red.Ordinal)
@@ -198,13 +191,13 @@ func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
 	if red.IsDiscount() {
 		rec.Discount = b.discount()
 	}
-	if b.isGift() || !end { // the end of a discount never said it, and nobody asks then
-		rec.Applied = b.done + b.amount // given back so far
+	if b.isGift() || !end { // the final rollback of a discount omits the total
+		rec.Applied = b.done + b.amount // total refunded
 	}
 	if end {
 		rec.Flags |= RecordEnd
 	}
-	if red.IsPast() { // it took no use of the code
+	if red.IsPast() { // consumed no use of the code
 		rec.Details = AppendDetail(rec.Details[:len(rec.Details):len(rec.Details)], TagPast, DetailOf(red.Details, TagPast))
 	} else if end {
 		rec.Uses--
@@ -231,7 +224,7 @@ func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
 	return row
 }
 
-// noteEndedOf writes the record of what has ended on the card of a refund. The stripe is held.
+// noteEndedOf calls noteEnded for the refund's card. The stripe must be held.
 func (s *Shard) noteEndedOf(h *Header, b *refund) {
 	row := s.codeRow(b.red.ID.Slot, b.red.Ordinal)
 	if extra := s.extraOf(b.red.ID.Slot, row); extra != nil && (extra.lots() != nil || extra.pendings() != nil) {
@@ -240,7 +233,7 @@ func (s *Shard) noteEndedOf(h *Header, b *refund) {
 	}
 }
 
-// stood says how the code stands, where the command asked for that.
+// stood returns the code's status flags if RecordShown is set.
 func stood(flags uint16, v *CodeView) (out uint16) {
 	if flags&RecordShown == 0 {
 		return 0
@@ -254,8 +247,8 @@ func stood(flags uint16, v *CodeView) (out uint16) {
 	return out
 }
 
-// of is how much of what the redemption took under a limit goes back: money as it comes,
-// the use and the order when the redemption is over.
+// of returns the refund in measure m. Uses and order amounts are refunded only by the final
+// rollback.
 func (b *refund) of(m Measure) int64 {
 	switch {
 	case m == MeasureCredits:

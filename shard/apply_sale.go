@@ -6,12 +6,10 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// An order of the shop is its newest record (KindSale), which says all of it. Nothing else of
-// it is in memory, so it moves to the archive as redemptions do, and a shop may have any
-// number. The engine finds the newest record through the views, and says up to where it has
-// looked: if the order may have changed since, it looks again (table_newest.go).
+// An order's entire state is its newest KindSale record, so orders are archived like redemptions
+// and their number is unbounded. The engine reads that record through the views and retries if the
+// order may have changed after Header.Seen (table_newest.go).
 
-// applySale writes the order as it is from now on.
 func (s *Shard) applySale(h *Header, body []byte, r *Reply) error {
 	q := new(Sale)
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -26,7 +24,7 @@ func (s *Shard) applySale(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.endNote(h, rec, r)
 	return nil
 }
@@ -59,7 +57,6 @@ func (s *Shard) changedSince(seen uint64, project uint32, name []byte) bool {
 	return false
 }
 
-// sell fills in what a record says of an order.
 func (rec *Record) sell(q *Sale) {
 	rec.Kind, rec.Project = KindSale, q.Project
 	rec.Ref, rec.Customer, rec.Currency, rec.Details = q.Order, q.Customer, q.Currency, q.Details
@@ -67,7 +64,6 @@ func (rec *Record) sell(q *Sale) {
 	rec.Balance = int64(boolByte(q.Over) | boolByte(q.GivesBack)<<1)
 }
 
-// applyHappening writes what a customer did.
 func (s *Shard) applyHappening(h *Header, body []byte, r *Reply) error {
 	var q Happening
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -77,7 +73,7 @@ func (s *Shard) applyHappening(h *Header, body []byte, r *Reply) error {
 	if rec == nil || err != nil {
 		return err
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	rec.Customer, rec.Details = q.Customer, q.Details
 	if by, ok := rec.Referred(); ok {
 		rec.Campaign = by.Campaign
@@ -86,8 +82,8 @@ func (s *Shard) applyHappening(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// beginNote asks what every command asks that only leaves a record, and begins that. nil: r is
-// the answer.
+// beginNote runs the checks for a command that only writes a record, and starts that record. If it
+// returns nil, r is final.
 func (s *Shard) beginNote(h *Header, project uint32, size int, r *Reply) (*Record, error) {
 	if f := s.receipt(s.now, h.Kind, h.Slot, 0, h.Key); f != nil {
 		return nil, s.settle(f, h, r)

@@ -4,15 +4,13 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Settings changes what Apply goes by and what therefore must be the same on every
-// replica and in every replay: a setting of one process may not decide what the log
-// means.
+// Settings changes parameters that affect Apply. They go through the log because every replica and
+// replay must use the same values.
 type Settings struct {
-	// Budget bounds the bytes of live records from here on; 0 leaves it.
+	// Budget limits the bytes of live records; 0 leaves it unchanged.
 	Budget int64
-	// Generation goes into every id that is given out from here on; 0 leaves it. A
-	// restored shard gets another one, so that ids which were lost with the newer
-	// state are never given to somebody else.
+	// Generation is embedded in new IDs; 0 leaves it unchanged. A restore changes it so that lost
+	// IDs are never reused.
 	Generation uint16
 }
 
@@ -26,7 +24,7 @@ func (r *Settings) fields(c *coder) *coder {
 // AppendSettings appends the body to dst.
 func AppendSettings(dst []byte, r *Settings) []byte { return r.fields(writing(dst)).out }
 
-// applySettings is idempotent and leaves no record: nothing of it concerns a code.
+// applySettings is idempotent and writes no record.
 func (s *Shard) applySettings(_ *Header, body []byte, _ *Reply) error {
 	var q Settings
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -46,14 +44,14 @@ func (s *Shard) nextID(slot uint16, n uint32) coupon.ID {
 	return coupon.ID{Slot: slot, Seq: uint64(s.generation.Load())<<32 | uint64(n)}
 }
 
-// GenerationOf is the generation in which an id was given out.
+// GenerationOf returns the generation in which id was assigned.
 func GenerationOf(id coupon.ID) uint16 { return uint16(id.Seq >> 32) }
 
-// Generation is that of the ids that are given out now; 0 before the first restore.
+// Generation returns the generation of new IDs, which is 0 before the first restore.
 func (s *Shard) Generation() uint16 { return uint16(s.generation.Load()) }
 
-// CodeID is the public id of the code at a place; zero when there is none. Like
-// every id it carries the generation in which it was given out.
+// CodeID returns the public ID of a code, including its generation, or zero if there is no such
+// code.
 func (s *Shard) CodeID(slot uint16, ordinal uint32) coupon.ID {
 	if slot >= coupon.Slots {
 		return coupon.ID{}
@@ -69,7 +67,6 @@ func (s *Shard) CodeID(slot uint16, ordinal uint32) coupon.ID {
 	return s.issueAt(row.issue()).codeID(slot, ordinal)
 }
 
-// codeID is the id of a code that the issue issued.
 func (b issueRow) codeID(slot uint16, ordinal uint32) coupon.ID {
 	return coupon.ID{Slot: slot, Seq: uint64(b.generation())<<32 | uint64(ordinal+1)}
 }

@@ -6,16 +6,16 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// A customer who goes on at another device is not locked out by her own cart. What that has reserved moves to the newer session in
-// one step, so that nobody else can take it in between. Nothing more is reserved than before, and nothing less (P2). The request
-// that follows puts what it needs in the place of it.
+// A takeover lets a customer continue on another device without being blocked by their own cart.
+// Reserved codes move atomically to the new session, leaving the totals unchanged (P2). The next
+// request then replaces that reservation.
 
-// TakeOver gives a session what other sessions of the customer have reserved of the code at (Header.Slot, Ordinal), unless they are
-// being paid. Where there is nothing the answer is NotFound.
+// TakeOver moves the customer's other reservations of the code at (Header.Slot, Ordinal) to
+// Session, except those being paid. The reply is NotFound if there are none.
 type TakeOver struct {
 	Project uint32
 	Ordinal uint32
-	// Campaign adds what they have reserved of all its codes; 0 for none.
+	// Campaign, if nonzero, extends the takeover to all codes of the campaign.
 	Campaign uint32
 	Session  coupon.Hash
 	Customer coupon.ID
@@ -32,14 +32,13 @@ func (r *TakeOver) fields(c *coder) *coder {
 // AppendTakeOver appends the body to dst.
 func AppendTakeOver(dst []byte, r *TakeOver) []byte { return r.fields(writing(dst)).out }
 
-// means tells the parts that move.
 func (r *TakeOver) means(slot uint16) func(reservedPart) bool {
 	return func(p reservedPart) bool {
 		return p.slot == slot && p.ordinal == r.Ordinal || r.Campaign != 0 && p.campaign == r.Campaign
 	}
 }
 
-// CanTakeOver reports whether the command would find something.
+// CanTakeOver reports whether q would move any reservation.
 func (s *Shard) CanTakeOver(slot uint16, q *TakeOver) bool {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
@@ -64,7 +63,7 @@ func (s *Shard) applyTakeOver(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	s.meta.Lock()
 	defer s.meta.Unlock()
 	for _, old := range from {
@@ -75,8 +74,8 @@ func (s *Shard) applyTakeOver(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// takenOver is the reservation of the session afterwards, and those that give something up; nil where none does, or one
-// reservation cannot hold it all. For Apply's goroutine, or under meta.
+// takenOver returns the resulting reservation and its sources, or nil if nothing moves or the
+// result is too large. It requires the Apply goroutine or meta.
 func (s *Shard) takenOver(slot uint16, q *TakeOver) (made *reservation, from []*reservation) {
 	moves := q.means(slot)
 	for _, person := range s.persons(q.Customer) {
@@ -94,7 +93,8 @@ func (s *Shard) takenOver(slot uint16, q *TakeOver) (made *reservation, from []*
 	if own := s.reservations.byName[q.Session]; own != nil {
 		made.until, made.paying = own.until, own.paying
 		for _, p := range own.parts {
-			p.byCustomer = p.byCustomer && s.isPerson(q.Customer, own.customer) // the cart may have been somebody else's
+			// the cart may have had another customer
+			p.byCustomer = p.byCustomer && s.isPerson(q.Customer, own.customer)
 			made.parts = append(made.parts, p)
 		}
 	}

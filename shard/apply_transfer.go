@@ -6,22 +6,22 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// TransferVersion is the active version of the log since which points can move between cards.
+// TransferVersion is the first log version that supports Transfer.
 const TransferVersion = 3
 
-// Transfer moves points to the loyalty card at (Header.Slot, Ordinal) from another card of the same program and customer.
-// It says how many the card is to have, and not how many move. So it needs no key: sent twice, it moves nothing twice.
+// Transfer moves points to the loyalty card at (Header.Slot, Ordinal) from another card of the same
+// program and customer. It specifies a target balance, so it is idempotent without a key.
 //
-// A card with debt also receives what repays it. For that purpose money moves between gift cards, too.
+// A card with debt also receives enough to repay it. This applies to gift cards too.
 type Transfer struct {
 	Project     uint32
 	Ordinal     uint32
 	FromSlot    uint16
 	FromOrdinal uint32
-	// Free is how many points the card shall have that nobody has reserved. The other card gives what it can of that.
+	// Free is the target unreserved balance. The source contributes as much as it can.
 	Free int64
-	// Replaces: both are gift cards, and this one takes the place of the other, which is switched off. All its money moves that
-	// nobody has reserved, so that too happens once. Details go into both entries, and have only tags below TagOtherCard.
+	// Replaces moves the entire unreserved balance of a disabled gift card to its replacement.
+	// Details goes into both ledger entries and may contain only tags below TagOtherCard.
 	Replaces bool
 	Details  []byte
 }
@@ -42,7 +42,7 @@ func (r *Transfer) fields(c *coder) *coder {
 // AppendTransfer appends the body to dst.
 func AppendTransfer(dst []byte, r *Transfer) []byte { return r.fields(writing(dst)).out }
 
-// Spare is how many points a card can give to another one at a time: those that its holder could spend.
+// Spare returns the points that can be spent or transferred at time now.
 func (v *CodeView) Spare(now int64) int64 {
 	if !v.Found || v.Deleted || v.Disabled || !v.InPoints() || now < v.From || now >= v.Until {
 		return 0
@@ -50,10 +50,10 @@ func (v *CodeView) Spare(now int64) int64 {
 	return v.free()
 }
 
-// IsTransfer reports one of the two changes of balances that a Transfer leaves.
+// IsTransfer reports whether r is one of the two ledger entries of a Transfer.
 func (r *Record) IsTransfer() bool { return r.Kind == KindBalance && HasField(r.Details, TagOtherCard) }
 
-// OtherCard is the card that what has moved came from or went to.
+// OtherCard returns the counterpart of a transfer.
 func (r *Record) OtherCard() (at CodePlace, ok bool) {
 	b := DetailOf(r.Details, TagOtherCard)
 	if r.Kind != KindBalance || len(b) != 4 {
@@ -63,7 +63,8 @@ func (r *Record) OtherCard() (at CodePlace, ok bool) {
 	return at, true
 }
 
-// applyTransfer leaves an entry in the ledger of each card. What ends first moves first, and keeps its end.
+// applyTransfer writes a ledger entry for each card. The earliest-expiring points move first and
+// keep their expiration.
 func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	var q Transfer
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -99,7 +100,7 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	if !q.Replaces && !to.InPoints() {
 		q.Details = AppendDetail(nil, TagRepays, []byte{1})
 	}
@@ -112,7 +113,6 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// moving is how much a transfer moves, or why it moves nothing.
 func (s *Shard) moving(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
 	room := coupon.AmountMax - to.Issued
 	repaysMoney := !q.Replaces && !to.InPoints() && to.Debt > 0
@@ -137,7 +137,7 @@ func (s *Shard) moving(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) 
 	return min(from.Balance-from.ReservedBalance, room), coupon.OK
 }
 
-// ofOneMember reports two cards of one program that one customer holds.
+// ofOneMember reports whether two distinct cards share a program and holder.
 func (s *Shard) ofOneMember(a, b *CodeView) bool {
 	return a.ID != b.ID && a.Campaign != 0 && a.Campaign == b.Campaign && a.Holder != (coupon.ID{}) && b.Holder != (coupon.ID{}) &&
 		s.lead(a.Holder) == s.lead(b.Holder)
@@ -147,7 +147,8 @@ func appendOtherCard(details []byte, v *CodeView) []byte {
 	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, packPlace(v.Slot, v.Ordinal)))
 }
 
-// transferred changes one of the two cards, which v shows as it was, and writes its record. The stripe is held.
+// transferred applies and records one side of a transfer. v is the card before the change. The
+// stripe must be held.
 func (s *Shard) transferred(h *Header, row codeRow, v *CodeView, all lots, amount int64, details []byte) *Record {
 	extra := s.ownExtra(v.Slot, v.Ordinal, row)
 	extra.put(extraBalance, v.Balance+amount)

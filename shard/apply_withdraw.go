@@ -2,12 +2,12 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// To delete a code takes a record, for which a full memory has no room. So all codes of a list that was wrong are
-// withdrawn first: a bit in the row of each, which takes nothing. They are refused as if they were switched off, until they
-// are deleted, or given back because the deletion was cancelled.
+// Deleting a code writes a record, which may not fit when memory is full. A bulk deletion therefore
+// first withdraws its codes by setting a bit in each row. Withdrawn codes act as disabled until
+// they are deleted or the deletion is cancelled.
 
-// applyWithdraw is idempotent and leaves no record: the job that deletes the codes says who did it, and the record of each
-// deletion follows. Codes that are in use stay as they are where they are not deleted later, by the same rule.
+// applyWithdraw is idempotent and writes no record; the job and the deletions provide the audit
+// trail. It skips the same used codes as the deletion.
 func (s *Shard) applyWithdraw(h *Header, body []byte, r *Reply) error {
 	q := &s.withdrawBody
 	if err := q.fields(reading(body)).end(); err != nil {
@@ -22,7 +22,7 @@ func (s *Shard) applyWithdraw(h *Header, body []byte, r *Reply) error {
 	if !s.admit(h, s.projectFence(q.Project), r) {
 		return nil
 	}
-	// ---- nothing refuses below this line ----
+	// ---- no declines below this line ----
 	for _, p := range q.Codes {
 		s.withdraw(q, p)
 	}
@@ -43,7 +43,7 @@ func (s *Shard) withdraw(q *Withdraw, at CodePlace) {
 	}
 	s.touch(at.Slot, tableCodes, at.Ordinal, row)
 	row.setFlag(flagWithdrawn, !q.Back)
-	if c := s.campaignOf(v.Campaign); c != nil && q.Back { // who looks for free codes may have passed it
+	if c := s.campaignOf(v.Campaign); c != nil && q.Back { // a FreeCodes search may have skipped it
 		s.meta.Lock()
 		c.reopened = s.journal.rows.len() + 1
 		s.meta.Unlock()

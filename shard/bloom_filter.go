@@ -6,16 +6,15 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// BloomFilter learns codes. Add is called on the goroutine of Apply or Restore, and
-// returns before a reader can find the codes (S7). It keeps nothing of keys.
+// BloomFilter receives the keys of new codes. Add runs on the goroutine of Apply or Restore before
+// readers can find the codes (S7). It must not retain keys.
 type BloomFilter interface{ Add(keys ...uint64) }
 
-// BloomKey is the part of a code's hash that a shard keeps, 12 bits of slot
-// and 28 of index, and so all that a filter over its codes may use.
+// BloomKey returns the part of a code's hash that the shard stores and a filter may use: 12 slot
+// bits and 28 index bits.
 func BloomKey(h coupon.Hash) uint64 { return uint64(h.Slot())<<hashBits | short(h.Lo) }
 
-// tellBloomFilterOf tells the filter about codes that will be issued. Those that fail make it
-// say "maybe" for nothing.
+// tellBloomFilterOf adds codes before they are issued. Failed ones become false positives.
 func (s *Shard) tellBloomFilterOf(codes []NewCode) {
 	s.bloomKeys = s.bloomKeys[:0]
 	for i := range codes {
@@ -31,19 +30,18 @@ func (s *Shard) tellBloomFilter() {
 	}
 }
 
-// BloomKeys calls yield with the filter key of every code that can be found,
-// until it returns false: what a filter is rebuilt from. A code that is issued
-// meanwhile may be missed; Add does not miss it. Each slot is walked
-// under its stripe, which for 24,000 codes takes a tenth of a millisecond.
+// BloomKeys calls yield with the key of every indexed code until it returns false, for rebuilding a
+// filter. Concurrently issued codes may be missed, but are passed to Add. Each slot is scanned
+// under its stripe, about 0.1 ms for 24,000 codes.
 func (s *Shard) BloomKeys(yield func(key uint64) bool) {
-	// The entry that is being applied may have told the filter, before its rebuild, of
-	// codes that it has yet to issue.
+	// Wait for the current entry, which may have added codes to the old filter without issuing them
+	// yet.
 	s.BetweenEntries(func() {})
 	for slot := range s.slots {
 		if !s.slotKeys(uint16(slot), yield) {
 			return
 		}
-		runtime.Gosched() // with no lock held: whoever redeems goes first
+		runtime.Gosched() // yield to redemptions while unlocked
 	}
 }
 

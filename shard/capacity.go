@@ -5,54 +5,53 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// What a shard's memory costs. Every number is the size of a row and of its share of
-// the indexes; a test holds the sum against the arenas within a tenth.
+// Memory estimates include each row's share of the indexes. A test keeps them within 10% of arena
+// usage.
 
-// Load is what a shard is asked to hold.
+// Load describes the data that a shard must hold.
 type Load struct {
 	Codes int64 // single-use codes of campaigns
 	// Cards are gift cards and codes with a limit, dates or a holder of their own.
 	Cards     int64
-	CodeBytes int // of a code's text, on average
+	CodeBytes int // average code length
 	Customers int64
-	// ProfileBytes is what an encrypted profile takes, on average.
+	// ProfileBytes is the average size of an encrypted profile.
 	ProfileBytes int
-	// Records are the redemptions that are not archived yet, KeyedCards those of them
-	// that are of a card: they have an entry in an index, single-use codes none.
+	// Records counts unarchived redemptions. KeyedCards counts those of cards, which need an index
+	// entry.
 	Records, KeyedCards int64
-	// RecordBytes is a journal record, on average.
+	// RecordBytes is the average size of a journal record.
 	RecordBytes int
-	// Limits are sums that limits beyond the codes' own count: one for each customer,
-	// device or period that has something used. Sessions are reservations at one time.
+	// Limits counts limit counters, one per customer, device or period with usage. Sessions counts
+	// concurrent reservations.
 	Limits, Sessions int64
 }
 
-// Averages for a Load whose sizes are not known: a code of 12 characters, a profile of
-// a name and an address, a redemption of an order with an id.
+// Typical sizes for a Load: a 12-character code, a profile with name and address, and a redemption
+// with an order ID.
 const (
 	AverageCodeBytes    = 12
 	AverageProfileBytes = 100
 	AverageRecordBytes  = 101
 )
 
-// Need is memory in bytes.
+// Need is a memory estimate in bytes.
 type Need struct{ Fixed, Codes, Customers, Records, Limits int64 }
 
-// Total is the sum.
+// Total returns the sum of all fields.
 func (n Need) Total() int64 { return n.Fixed + n.Codes + n.Customers + n.Records + n.Limits }
 
 const (
-	// narrowEntryBytes and wideEntryBytes are 6 and 8 bytes in pages that are between
-	// two thirds and 85 % full.
+	// Index entries of 6 and 8 bytes, in pages that are 67% to 85% full.
 	narrowEntryBytes = 8
 	wideEntryBytes   = 11
-	// recordWays are the ways to a record by its sequence and by its id.
+	// recordWays covers lookup by sequence and by ID.
 	recordWays = journalRowBytes + eventRowBytes
-	// sessionUnits are a code and a limit, what a checkout usually reserves.
+	// sessionUnits is a typical reservation: one code and one limit.
 	sessionUnits = 2
 )
 
-// Estimate is the memory for a load.
+// Estimate returns the memory needed for l.
 func Estimate(l *Load) (n Need) {
 	code := int64(codeRowBytes + orderRowBytes + narrowEntryBytes + l.CodeBytes + 1)
 	n.Codes = (l.Codes+l.Cards)*code + l.Cards*int64(arena.SizeClass(extraFixedBytes))
@@ -75,11 +74,11 @@ func Estimate(l *Load) (n Need) {
 	return n
 }
 
-// ends are the unused ends of a table over all slots: the last chunk of each is half
-// empty, and more than that when it is the only one.
+// ends estimates a table's unused space. Each slot's last chunk is half empty, or more if it is the
+// only one.
 func ends(rows int64, perChunk, size int64) int64 {
 	return coupon.Slots * max(perChunk/2, perChunk-rows/coupon.Slots) * size
 }
 
-// blockBytes is what an arena takes for a block that is not of a size class.
+// blockBytes rounds n up to the arena's unit.
 func blockBytes(n int) int64 { return int64((n + arena.Unit - 1) / arena.Unit * arena.Unit) }

@@ -2,32 +2,32 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Facts is what a request asserts and what was found outside the shard. Inside
-// Apply the campaign's part is what the fence vouches for: on, begun, not over.
+// Facts holds the inputs to the checks that come from outside the shard. In Apply, the fence
+// guarantees that the campaign is active.
 type Facts struct {
 	Now      int64 // replicated time, unix milliseconds
 	Project  uint32
 	Customer coupon.ID // zero: none
-	// CampaignOff, CampaignFrom and CampaignUntil speak of the code's campaign.
+	// CampaignOff, CampaignFrom and CampaignUntil describe the code's campaign.
 	CampaignOff                 bool
 	CampaignFrom, CampaignUntil int64
-	// Evaluated is the refusal of the evaluation, coupon.OK for none: a missing
-	// order or amount, or a rule. It is told in its place among the checks.
+	// Evaluated is the outcome of the external evaluation, such as a missing order or failed rule.
+	// It is reported in order of precedence.
 	Evaluated coupon.Outcome
-	// PIN is what stands against the request for the PIN of the code, coupon.OK for nothing: see apply_pin.go.
+	// PIN is the outcome of the PIN check; see TryPIN.
 	PIN       coupon.Outcome
 	Currency  uint16 // of the order; 0 when it has none
-	GiftMax   int64  // the two of Redeem
+	GiftMax   int64  // see Redeem
 	GiftAsked int64
-	// Needs: a reservation is of what the order needs, not of what was asked for. So only
-	// that has to be free of the reservations of others, and a session that has reserved it
-	// gets it, though the card has less by now than was asked for.
+	// Needs limits a reservation to the credits that the order needs. Only those must be
+	// unreserved, and a session that reserved them gets them even if the balance has fallen below
+	// GiftAsked.
 	Needs bool
-	// Open is BasisOpen of the part.
+	// Open reports whether the part has BasisOpen.
 	Open bool
 }
 
-// needed is what the card has to pay, of what was asked for by number.
+// needed returns how much of GiftAsked the card must pay.
 func (f *Facts) needed() int64 {
 	if f.Needs {
 		return min(f.GiftAsked, f.GiftMax)
@@ -35,35 +35,33 @@ func (f *Facts) needed() int64 {
 	return f.GiftAsked
 }
 
-// reserved reports whether the session that asks has reserved what it needs of the card.
+// reserved reports whether the caller's session has reserved the credits it needs.
 func (f *Facts) reserved(v *CodeView) bool {
 	return f.Needs && v.OwnReserved > 0 && v.OwnReservedBalance >= f.needed()
 }
 
-// AllowAll are the Facts of a campaign that stands in nobody's way.
+// AllowAll returns the Facts of a campaign that is always active.
 func AllowAll() Facts {
 	return Facts{CampaignFrom: AlwaysFrom, CampaignUntil: AlwaysUntil}
 }
 
-// Check is one check of a code, in order of precedence (P6).
+// Check is the result of one check of a code (P6).
 type Check struct {
 	Outcome coupon.Outcome
 	Scope   Scope
 	Refuses bool
-	// Actual and Wanted explain the step in numbers: times in milliseconds,
-	// counts, amounts. Both zero where there is nothing to compare.
+	// Actual and Wanted are the compared times in milliseconds, counts or amounts. Both are zero if
+	// nothing is compared.
 	Actual, Wanted int64
 }
 
-// Examine runs all checks on a code in order of precedence. It returns
-// the first refusal, or a Check with coupon.OK. With a trace every step is
-// reported, the refusing ones and those behind them too: that is explain.
+// Examine checks a code in order of precedence and returns the first decline, or a Check with
+// coupon.OK. A non-nil trace receives every step, including those after a decline.
 //
-// It is a pure function of its arguments; Apply, the refusals from memory and
-// explain all run it.
+// It is a pure function, shared by Apply, in-memory declines and explanations.
 func Examine(v *CodeView, f *Facts, trace func(Check)) Check {
 	x := examination{first: Check{Outcome: coupon.OK}, trace: trace}
-	// The order of refusals is that of coupon.Precedence: the first case that ends it.
+	// The order must match coupon.Precedence.
 	switch {
 	case x.ends(checkFound(v, f)),
 		f.PIN != coupon.OK && x.ends(checkPIN(v, f)),
@@ -86,20 +84,18 @@ func Examine(v *CodeView, f *Facts, trace func(Check)) Check {
 		return x.first
 	}
 	if x.first.Outcome == coupon.OK && f.Evaluated != coupon.OK {
-		return evaluated(f, f.Evaluated) // one that has no step of its own still refuses
+		return evaluated(f, f.Evaluated) // an outcome without its own step
 	}
 	return x.first
 }
 
-// examination is how far the steps came.
 type examination struct {
-	first Check // that refuses
+	first Check // first decline
 	trace func(Check)
 }
 
-// ends takes note of a step and reports that the steps behind it are not asked: the
-// steps are called by name, since a loop over a table of them took longer than what
-// they do.
+// ends records a step and reports whether to stop. Steps are called directly because a table-driven
+// loop costs more than the checks.
 func (x *examination) ends(c Check) bool {
 	if !c.Refuses && x.trace == nil {
 		return false
@@ -115,14 +111,14 @@ func (x *examination) note(c Check) bool {
 		return true
 	}
 	x.trace(c)
-	return c.Refuses && c.Outcome == coupon.NotFound // nothing behind it can be asked of a code that is not there
+	return c.Refuses && c.Outcome == coupon.NotFound // later checks need a code
 }
 
 func checkFound(v *CodeView, f *Facts) Check {
 	return Check{Outcome: coupon.NotFound, Refuses: !v.Found || v.Deleted || v.Project != f.Project}
 }
 
-// checkPIN comes before all that would tell a stranger something about the card.
+// checkPIN precedes all checks that could reveal the card's state.
 func checkPIN(v *CodeView, f *Facts) Check {
 	return Check{Outcome: f.PIN, Scope: ScopeCode, Refuses: true, Actual: f.Now, Wanted: v.PINWait}
 }
@@ -171,12 +167,11 @@ func checkHolder(v *CodeView, f *Facts) Check {
 		Refuses: (v.forHolder(f) || v.Referral) && v.Holder != f.Customer}
 }
 
-// forHolder reports a code that only its holder may redeem. It may have no holder yet.
+// forHolder reports whether only the holder may redeem the code, which may have none yet.
 func (v *CodeView) forHolder(f *Facts) bool {
 	return !v.Referral && !f.Open && v.Holder != (coupon.ID{}) || v.Mask&SpecHolderOnly != 0
 }
 
-// evaluated is the step of a refusal that was found outside.
 func evaluated(f *Facts, o coupon.Outcome) Check {
 	return Check{Outcome: o, Refuses: f.Evaluated == o}
 }
@@ -190,8 +185,7 @@ func checkOrderRules(_ *CodeView, f *Facts) Check { return evaluated(f, coupon.O
 func checkRules(_ *CodeView, f *Facts) Check      { return evaluated(f, coupon.RedemptionRules) }
 func checkEffect(_ *CodeView, f *Facts) Check     { return evaluated(f, coupon.NoEffect) }
 
-// checkCurrency: a card pays in its own currency. Points pay nothing, whatever the order
-// is in.
+// checkCurrency requires a gift card to match the order's currency. Points are exempt.
 func checkCurrency(v *CodeView, f *Facts) Check {
 	differs := v.IsGift && !v.InPoints() && f.Currency != 0 && f.Currency != v.Currency
 	return Check{Outcome: coupon.CurrencyMismatch, Scope: ScopeCode, Actual: int64(f.Currency), Wanted: int64(v.Currency),
@@ -208,8 +202,7 @@ func checkCustomerLimit(v *CodeView, f *Facts) Check {
 		Refuses: v.PerCustomer > 0 && v.CustomerUses >= v.PerCustomer}
 }
 
-// checkGift: credits that were asked for must be there; a maximum takes what is
-// there, but not nothing when something was wanted.
+// checkGift requires the balance to cover GiftAsked, and to be nonzero if GiftMax is.
 func checkGift(v *CodeView, f *Facts) Check {
 	c := Check{Outcome: coupon.GiftAmountExceeded, Scope: ScopeCode, Actual: v.Balance, Wanted: max(f.GiftMax, f.GiftAsked)}
 	if !v.IsGift {
@@ -219,17 +212,16 @@ func checkGift(v *CodeView, f *Facts) Check {
 	if v.InPoints() {
 		c.Outcome = coupon.PointsExceeded
 	}
-	// Points that a session has reserved end all the same, and are spent all or not at all.
+	// Reserved points still expire, and cannot be spent partially.
 	c.Refuses = f.GiftAsked > v.Balance && (!f.reserved(v) || v.InPoints()) || f.GiftMax > 0 && v.Balance == 0
 	return c
 }
 
-// free is what of the balance others have not reserved. It may be less than nothing where points
-// ended that somebody had reserved.
+// free returns the balance not reserved by other sessions. It is clamped because reserved points
+// can expire.
 func (v *CodeView) free() int64 { return max(v.Balance-v.ReservedBalance, 0) }
 
-// checkSessions refuses what only reservations of others stand in the way of: all that
-// is before it has passed.
+// checkSessions runs last and declines a code that is blocked only by other sessions.
 func checkSessions(v *CodeView, f *Facts) Check {
 	c := evaluated(f, coupon.LockedBySession)
 	free := v.free()

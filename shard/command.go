@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Kind says what a command does. The numbers are in the log for ever.
+// Kind is the type of a command. The values are persisted and must not change.
 type Kind uint16
 
 const (
@@ -18,36 +18,36 @@ const (
 	KindRollback      Kind = 2
 	KindCreate        Kind = 3 // one code
 	KindImport        Kind = 4 // one chunk of a job's codes
-	KindEnable        Kind = 5 // switch one code on or off
+	KindEnable        Kind = 5 // enable or disable a code
 	KindUpdate        Kind = 6 // dates, holder, metadata of one code
 	KindDelete        Kind = 7 // one code
 	KindBalance       Kind = 8 // add to or remove from a gift or loyalty card
 	KindFence         Kind = 9 // raise the fence of a campaign or a project
 	KindCustomer      Kind = 10
-	KindForget        Kind = 11 // delete a customer and the key of its data
-	KindCampaign      Kind = 12 // a campaign begins in this shard, or ends
+	KindForget        Kind = 11 // erase a customer and their data key
+	KindCampaign      Kind = 12 // create or end a campaign
 	KindSettings      Kind = 13 // the budget, or the generation of ids
 	KindClaim         Kind = 14 // bind a key to a request
-	KindArchive       Kind = 15 // let old records of the journal go
+	KindArchive       Kind = 15 // archive old records
 	KindOrder         Kind = 16 // redeem or reserve the codes of one order, all or none
-	KindRelease       Kind = 17 // let go what a session reserved
-	KindOrderRollback Kind = 18 // undo an order: give back all that its codes redeemed
-	KindReturn        Kind = 19 // goods of an order come back: give back what the codes took for them
-	KindPublish       Kind = 22 // codes become a customer's
-	KindSale          Kind = 20 // an order of the shop, as it is from now on
-	KindHappening     Kind = 21 // something else that a customer did: a custom event
-	KindExpire        Kind = 24 // points of a card have ended
-	KindPending       Kind = 25 // points that come later
-	KindWithdraw      Kind = 26 // take codes out of use that are to be deleted, or give them back
-	KindReplace       Kind = 27 // an order redeems anew, in the place of what it has redeemed
-	KindPast          Kind = 28 // a redemption from before the shop moved here; its record is a KindRedeem
-	KindMessage       Kind = 29 // a command that came from a queue, with what it is known by
-	KindTransfer      Kind = 30 // points move between two cards of one customer, or money to a card that replaces another; its records are two KindBalance
-	KindTryPIN        Kind = 31 // somebody gives the PIN of a card
-	KindTakeOver      Kind = 32 // a session gets what other sessions of its customer have reserved
+	KindRelease       Kind = 17 // release a reservation
+	KindOrderRollback Kind = 18 // roll back all redemptions of an order
+	KindReturn        Kind = 19 // refund returned items
+	KindPublish       Kind = 22 // assign codes to a customer
+	KindSale          Kind = 20 // store the state of an order
+	KindHappening     Kind = 21 // record a custom event
+	KindExpire        Kind = 24 // record expired points
+	KindPending       Kind = 25 // change pending points
+	KindWithdraw      Kind = 26 // withdraw codes before deletion, or reinstate them
+	KindReplace       Kind = 27 // replace an order's redemptions
+	KindPast          Kind = 28 // import a historical redemption; recorded as KindRedeem
+	KindMessage       Kind = 29 // wrap a command from a queue
+	KindTransfer      Kind = 30 // move value between cards; recorded as two KindBalance
+	KindTryPIN        Kind = 31 // check a card's PIN
+	KindTakeOver      Kind = 32 // move reservations between a customer's sessions
 )
 
-// String is the kind's name in logs and events; unique and never changed.
+// String returns the unique, stable name used in logs and events.
 func (k Kind) String() string {
 	if int(k) < len(kindNames) && kindNames[k] != "" {
 		return kindNames[k]
@@ -60,7 +60,7 @@ var kindNames = [...]string{
 	KindEnable: "enable", KindUpdate: "update", KindDelete: "delete", KindBalance: "balance",
 	KindFence: "fence", KindCustomer: "customer", KindForget: "forget", KindCampaign: "campaign",
 	KindSettings: "tune", KindClaim: "claim", KindArchive: "seal",
-	// The next two are older than their names in Go.
+	// "return" and "goods" predate the Go names.
 	KindOrder: "order", KindRelease: "release", KindOrderRollback: "return", KindReturn: "goods",
 	KindPublish: "publish",
 	KindSale:    "sale", KindHappening: "happening", KindExpire: "expire", KindPending: "pending",
@@ -70,54 +70,48 @@ var kindNames = [...]string{
 
 // Command flags.
 const (
-	// FlagMinted: the key was made at ingress, since the client gave none. It
-	// exists so that an ambiguous entry may be proposed again under the same
-	// identity, and is remembered for MintedKeyMillis only.
+	// FlagMinted marks a key generated at ingress, so that a command with an unknown outcome can be
+	// proposed again. It is retained only for coupon.MintedKeyMillis.
 	FlagMinted uint16 = 1 << 0
-	// FlagDerived: the key came from the body; a full rollback releases it (P3).
+	// FlagDerived marks a key derived from the request body. A full rollback releases it (P3).
 	FlagDerived uint16 = 1 << 1
-	// FlagOnce: with FlagOrder, what FlagDerived says of the order holds under whatever key, but for cards.
+	// FlagOnce, with FlagOrder, deduplicates by order under any key. Cards are exempt.
 	FlagOnce uint16 = 1 << 2
-	// FlagPaid: what is redeemed rests on what was redeemed on the order, and said of it, up to the record Seen. If
-	// there may be more by now, the answer is Reevaluate; see table_paid.go.
+	// FlagPaid makes the reply Reevaluate if the order may have been redeemed on or updated after
+	// Header.Seen.
 	FlagPaid uint16 = 1 << 3
-	// FlagWhole: the goods that come back were redeemed on by several requests, and each of those gives
-	// back its part. That rests on what the order was up to the record Seen: if there may be more by now,
-	// or something was given back since, the answer is LookAgain. The parent is one of the redemptions.
+	// FlagWhole marks a return that spans several redemption requests for one order, one of which
+	// is the parent. The reply is LookAgain if a redemption or rollback may have followed
+	// Header.Seen.
 	FlagWhole uint16 = 1 << 4
 	// FlagKeyCheck marks a command that ends in a key check; see WithKeyCheck.
 	FlagKeyCheck uint16 = 1 << 5
 	// FlagOrderGuard makes a change, update, return or rollback of an order conditional: it is not
 	// applied if a conflicting operation on the order follows the record Seen.
 	FlagOrderGuard uint16 = 1 << 7
-	// FlagIssued: the record of an import chunk says what its gift cards were issued
-	// with. Commands from before there was such a field leave the record that they
-	// always left (S1).
+	// FlagIssued adds issued gift card totals to an import record. Older commands lack it and
+	// replay unchanged (S1).
 	FlagIssued uint16 = 1 << 8
-	// FlagUnread: who sent this import chunk has not read the answer to the one before.
-	// It is applied only if all rows of that one were issued: the shard remembers the
-	// rows that failed of its newest chunk alone, and would forget them unread.
+	// FlagUnread marks an import chunk sent before the previous reply was read. It applies only if
+	// that chunk had no failures, since only the newest chunk's failures can be replayed.
 	FlagUnread uint16 = 1 << 9
-	// FlagOrder: the redemption is remembered by the shop's number of its order, in its
-	// details, as long as it is kept. With FlagDerived it is made only if the code is not
-	// redeemed for that order; see apply_redeem_once.go.
+	// FlagOrder indexes a redemption by its order source ID. With FlagDerived, a code is redeemed
+	// at most once per order.
 	FlagOrder uint16 = 1 << 11
-	// FlagNeeds: of credits that were asked for by number, what the order does not need
-	// stands in nobody's way; see Facts.Needs. Commands from before there was such a flag
-	// are decided as they always were (S1).
+	// FlagNeeds sets Facts.Needs. Older commands lack it and replay unchanged (S1).
 	FlagNeeds uint16 = 1 << 10
-	// FlagShown: the record of a rollback says how the code stood, switched off or deleted.
-	// Commands from before there was such a flag leave the record that they always left (S1).
+	// FlagShown records in a rollback whether the code was disabled or deleted. Older commands lack
+	// it and replay unchanged (S1).
 	FlagShown uint16 = 1 << 12
-	// FlagFree: a deleted code that nobody has used makes way for this one at once. Commands from
-	// before there was such a flag are refused for a day (S1).
+	// FlagFree allows immediate reuse of the text of a deleted, unused code. Without it the text is
+	// blocked for a day (S1).
 	FlagFree uint16 = 1 << 14
-	// FlagPast: the redemption rests on what its customer had ordered up to the record Seen. If
-	// that may have changed since, the answer is Reevaluate; see table_newest.go. A change of a card
-	// by an order (TagEarned) rests on what orders had earned on the card, and is answered LookAgain.
+	// FlagPast makes the reply Reevaluate if the customer's order history may have changed after
+	// Header.Seen. For a balance change with TagEarned it guards the card's earnings instead, and
+	// the reply is LookAgain.
 	FlagPast uint16 = 1 << 13
-	// FlagForeign: the order that is redeemed on, or written down, is in another currency than the
-	// project's. Its amounts are in no sum and no budget, which are in the project's.
+	// FlagForeign marks an order that is not in the project's currency. Its amounts are excluded
+	// from totals and budgets.
 	FlagForeign uint16 = 1 << 15
 )
 
@@ -126,11 +120,11 @@ const (
 	EntryFormat    = 1
 	CommandVersion = 1
 	HeaderBytes    = 89
-	// versionWithSpot is that of a command whose header has a Spot behind it.
+	// versionWithSpot is the command version whose header is followed by a Spot.
 	versionWithSpot = 2
 )
 
-// Always is a validity interval without end on either side.
+// AlwaysFrom and AlwaysUntil are the ends of an unbounded interval.
 const (
 	AlwaysFrom  = int64(math.MinInt64)
 	AlwaysUntil = int64(math.MaxInt64)
@@ -147,17 +141,16 @@ const (
 type Header struct {
 	Kind  Kind
 	Flags uint16
-	// Slot is the slot of the code, redemption, customer or campaign that the
-	// command is about; the slot whose owner must apply it.
+	// Slot is the slot of the command's subject. Its owner applies the command.
 	Slot  uint16
 	Epoch uint32 // of the slot map by which it was routed
-	// NotAfter bounds the time in which the command may take effect, so that an
-	// unknown outcome becomes certain (P5). Unix milliseconds of replicated time.
+	// NotAfter is the deadline in replicated Unix milliseconds. After it, an unknown outcome can be
+	// resolved (P5).
 	NotAfter int64
 	// CatalogIndex is the catalog state that the command was evaluated at.
 	CatalogIndex uint64
-	// ValidFrom and ValidUntil are the interval [from, until) of replicated time
-	// in which the evaluation holds.
+	// ValidFrom and ValidUntil bound the half-open interval of replicated time in which the
+	// evaluation is valid.
 	ValidFrom, ValidUntil int64
 	// BasisVersion is the version of the record that was read, and BasisMask the
 	// mutable fields of it that the evaluation used; 0 when it used none.
@@ -166,21 +159,19 @@ type Header struct {
 	Key                coupon.Hash
 	FingerprintVersion uint8
 	Fingerprint        uint64
-	// Actor is who asked: the ordinal of a key in the catalog, or what the engine has for others. The shard
-	// only keeps it.
+	// Actor identifies the caller, usually by API key ordinal. It is opaque to the shard.
 	Actor uint32
-	// Seen is the newest journal record when the proposer began to look for what the
-	// command brings along from the history, or found that it needs nothing from there.
-	// What was archived behind it may hold more: Apply answers LookAgain. See Archive.
+	// Seen is the last journal sequence when the proposer began its history lookup. If later
+	// records have been archived, Apply returns LookAgain. See Archive.
 	Seen uint64
-	// Message is the one that the command carries out; nil for a command that came from no queue. It stands around the header.
+	// Message is the queue message that wraps the command, or nil.
 	Message *Message
-	// At is where the command was given.
+	// At is the location where the command originated.
 	At Spot
 }
 
-// ErrFormat is wrapped by every error about bytes that are not a command,
-// record or snapshot of a known format. In a committed entry it stops the group.
+// ErrFormat is wrapped by all errors for a malformed command, record or snapshot. In a committed
+// entry it stops the group.
 var ErrFormat = errors.New("unknown or damaged format")
 
 // AppendHeader appends the encoded header to dst.
@@ -214,10 +205,9 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	return dst
 }
 
-// headerKeyAt is where the key lies in a header.
 const headerKeyAt = 52
 
-// DecodeHeader reads a header and returns the body behind it, which aliases b.
+// DecodeHeader decodes a header and returns the command body, which aliases b.
 func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if len(b) < HeaderBytes {
 		return nil, fmt.Errorf("command of %d bytes: %w", len(b), ErrFormat)

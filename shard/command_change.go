@@ -2,7 +2,7 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Enable switches the code at (Header.Slot, Ordinal).
+// Enable enables or disables the code at (Header.Slot, Ordinal).
 type Enable struct {
 	Ordinal uint32
 	Project uint32
@@ -18,36 +18,35 @@ func (r *Enable) fields(c *coder) *coder {
 // AppendEnable appends the body to dst.
 func AppendEnable(dst []byte, r *Enable) []byte { return r.fields(writing(dst)).out }
 
-// Update changes what a code says of itself: fields in Set.Mask are written,
-// those in Clear go back to what the campaign says, others stay as they are.
+// Update changes a code. Fields in Set.Mask are written, and fields in Clear revert to the
+// campaign's values.
 type Update struct {
 	Ordinal uint32
 	Project uint32
 	Clear   SpecMask
 	Set     Spec
 	Details []byte
-	// Merged: the new metadata was made out of Was, those that the code had. It is answered
-	// LookAgain where they are others by now. So two changes of different keys both hold,
-	// and neither waits for redemptions, which change the code's version.
+	// Merged makes the reply LookAgain unless the metadata still equals Was. Concurrent changes to
+	// different keys thus both survive, without conflicting with redemptions as a version check
+	// would.
 	Merged bool
 	Was    []byte
-	// Terms: the update changes fields of Terms, or is made for a code as it was after its
-	// change at Seen, 0 for none. It is answered LookAgain where there was another one since.
+	// Terms makes the reply LookAgain unless the code was last updated at Seen (0 for never). It is
+	// required to change fields in the Terms mask.
 	Terms bool
 	Seen  int64
-	// DropsPIN takes the PIN away, and EndsPINWait what was tried. A new one is in Set.
+	// DropsPIN removes the PIN, and EndsPINWait resets its lockout. Set holds a new PIN.
 	DropsPIN, EndsPINWait bool
 }
 
-// updateMerged and updateTerms stand beside Clear. Where an update is Merged, Was follows the
-// details, and behind it Seen, where it has Terms.
+// These flags share a word with Update.Clear. They indicate that Was and Seen follow the details,
+// in that order.
 const (
 	updateMerged = 1 << 15
 	updateTerms  = 1 << 14
 )
 
-// Updatable are the fields that may change after the creation. A balance has a command of its
-// own.
+// Updatable is the set of fields that Update may change. Use Balance for the balance.
 const Updatable = Terms | SpecFrom | SpecUntil | SpecHolder | SpecMetadata | SpecInfo | SpecCategory | SpecDisabled | SpecHolderOnly
 
 func (r *Update) fields(c *coder) *coder {
@@ -76,12 +75,13 @@ func (r *Update) fields(c *coder) *coder {
 // AppendUpdate appends the body to dst.
 func AppendUpdate(dst []byte, r *Update) []byte { return r.fields(writing(dst)).out }
 
-// Delete ends a code. Its redemptions stay, and while receipts of it live the
-// same text cannot be issued again.
+// Delete deletes a code but not its redemptions. Its text cannot be reissued while it has live
+// receipts.
 type Delete struct {
 	Ordinal uint32
 	Project uint32
-	// Untouched: only if nobody has redeemed or reserved the code, became its holder later, or moved its money.
+	// Untouched requires that the code is not reserved and was not redeemed, assigned or adjusted
+	// after creation.
 	Untouched bool
 }
 
@@ -97,14 +97,14 @@ func (r *Delete) fields(c *coder) *coder {
 // AppendDelete appends the body to dst.
 func AppendDelete(dst []byte, r *Delete) []byte { return r.fields(writing(dst)).out }
 
-// Balance adds Amount to a gift card, or takes it away when negative.
+// Balance adds Amount, which may be negative, to a card.
 type Balance struct {
 	Ordinal uint32
 	Project uint32
 	Amount  int64
 	Details []byte
-	// Until is when points end that are added; 0: never. Of points that are taken away, those with
-	// this end go first.
+	// Until is the expiration of added points, or 0 for never. A debit takes points with this
+	// expiration first.
 	Until int64
 	// Debt is added to the card's debt. Amount must then take the whole balance. It needs format 4.
 	Debt int64
@@ -129,7 +129,7 @@ func (r *Balance) fields(c *coder) *coder {
 // AppendBalance appends the body to dst.
 func AppendBalance(dst []byte, r *Balance) []byte { return r.fields(writing(dst)).out }
 
-// FenceScope says what a fence protects.
+// FenceScope is the kind of object that a fence protects.
 type FenceScope uint8
 
 const (
@@ -137,17 +137,17 @@ const (
 	FenceCampaign FenceScope = 2
 )
 
-// Fence raises a fence to a catalog index (P7): commands evaluated at an older
-// one are answered Stale. A fence never goes down.
+// Fence raises a fence to a catalog index (P7). Commands evaluated at a lower index get Stale.
+// Fences never decrease.
 type Fence struct {
 	Scope   FenceScope
 	Ordinal uint32
 	Index   uint64
-	// Terms: the campaign's codes have the following from Index on.
+	// Terms applies the following fields to the campaign from Index on.
 	Terms       bool
 	Limit       int64 // as in Campaign
 	PerCustomer int64
-	Gift        int64 // of cards that are issued from then on
+	Gift        int64 // for cards issued afterward
 }
 
 func (r *Fence) fields(c *coder) *coder {
@@ -168,10 +168,9 @@ func (r *Fence) fields(c *coder) *coder {
 // AppendFence appends the body to dst.
 func AppendFence(dst []byte, r *Fence) []byte { return r.fields(writing(dst)).out }
 
-// Campaign introduces a campaign to the shard, before its first code, or ends
-// it: the codes of an ended campaign do not exist any more.
+// Campaign registers a campaign before its first code, or ends it, which deletes its codes.
 type Campaign struct {
-	Ordinal      uint32 // from 1, dense: the next one or one that is known
+	Ordinal      uint32 // dense, from 1
 	Project      uint32
 	CreatedIndex uint64 // catalog index of its creation
 	Limit        int64  // uses of each code; Unlimited for no limit
@@ -180,7 +179,7 @@ type Campaign struct {
 	IsGift       bool
 	Currency     uint16
 	Ended        bool
-	// Referral: each code belongs to a referrer, and everybody else may redeem it.
+	// Referral marks codes that anyone except their holder may redeem.
 	Referral bool
 }
 
@@ -202,7 +201,7 @@ func (r *Campaign) fields(c *coder) *coder {
 // AppendCampaign appends the body to dst.
 func AppendCampaign(dst []byte, r *Campaign) []byte { return r.fields(writing(dst)).out }
 
-// Forget deletes the customer with ID and destroys the key of its data.
+// Forget erases a customer and destroys their data key.
 type Forget struct {
 	Project uint32
 	ID      coupon.ID

@@ -7,34 +7,31 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// coder writes a body or reads one. A command has one method, fields, that names its fields in
-// their order, so both directions agree. While it writes, the command is not changed.
+// coder encodes or decodes a body. Each command lists its fields once, in a fields method, so both
+// directions agree. Encoding does not modify the command.
 //
-// What every redemption brings is written out for each direction, since a choice at every field
-// would cost it a few per cent: Header, Redeem, Order, Customer, Rollback and Record.
+// Header, Redeem, Order, Customer, Rollback and Record have hand-written codecs, which are a few
+// percent faster.
 type coder struct {
 	in     cursor
 	out    []byte
 	writes bool
 }
 
-// writing and reading begin a body: r.fields(writing(dst)).out is dst with the body of r, and
-// r.fields(reading(b)).end() fills r, which was empty.
+// writing returns a coder that appends to dst. Its decoding counterpart requires a zero target.
 func writing(dst []byte) *coder { return &coder{out: dst, writes: true} }
 func reading(b []byte) *coder   { return &coder{in: newCursor(b)} }
 
-// end is what was wrong with what was read.
 func (c *coder) end() error { return c.in.end() }
 
-// check fails a body that could be read and makes no sense.
+// check fails decoding unless ok.
 func (c *coder) check(ok bool, fault string) {
 	if !ok {
 		c.in.Fail(fault)
 	}
 }
 
-// more tells whether fields follow that older commands do not have: when writing, whether there is
-// something to say in them.
+// more reports whether optional trailing fields, which older commands lack, are present.
 func (c *coder) more(said bool) bool {
 	if c.writes {
 		return said
@@ -118,7 +115,7 @@ func (c *coder) bool(v *bool) {
 	*v = c.in.U8() != 0
 }
 
-// bits are switches in one byte, the first in its lowest bit.
+// bits packs booleans into one byte, lowest bit first.
 func (c *coder) bits(all ...*bool) {
 	var b byte
 	if c.writes {
@@ -159,8 +156,7 @@ func (c *coder) bytes(v *[]byte, most int) {
 	*v = c.in.Bytes(most)
 }
 
-// length is how many elements a list has. One that is read has so many empty ones afterwards, in
-// the memory that it had.
+// length codes the length of a list. Decoding resizes and zeroes it, reusing its memory.
 func length[T any](c *coder, list *[]T, most int) {
 	if c.writes {
 		c.out = binary.AppendUvarint(c.out, uint64(len(*list)))

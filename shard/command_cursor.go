@@ -8,8 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// cursor reads the variable part of commands and records. A decoder checks once, at its
-// end.
+// cursor reads the variable part of commands and records. Errors are sticky.
 type cursor struct{ binread.Reader }
 
 func newCursor(b []byte) cursor { return cursor{binread.New(b)} }
@@ -32,10 +31,9 @@ func (c *cursor) id() coupon.ID {
 	return id
 }
 
-// err is what was wrong with the first read that failed.
 func (c *cursor) err() error { return formatError(c.Fault()) }
 
-// end is err at the end, where nothing may be left.
+// end is like err but also rejects trailing bytes.
 func (c *cursor) end() error { return formatError(c.End()) }
 
 func formatError(fault string) error {

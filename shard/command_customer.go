@@ -7,35 +7,31 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Customer creates or changes the customer whose source hash is Source, or with
-// a zero Source the one with ID. The profile is encrypted: the shard keeps bytes it
-// cannot read, and the key that opens them in a table of its own, so that
-// forgetting a customer is destroying 32 bytes.
+// Customer creates or updates the customer identified by Source, or by ID if Source is zero.
+// Profile is encrypted with DataKey, so erasure only has to destroy the key.
 type Customer struct {
 	Project uint32
 	Source  coupon.Hash // keyed hash of the source id; slot included
 	ID      coupon.ID
-	Minted  bool // Source was made up, since the customer has none
-	Email   bool // Minted, and Source is the hash of an e-mail address
-	// Fresh is the basis of a new customer: the source was unknown. Where it is known by
-	// now the answer is Reevaluate, since what is said here would be lost, or what
-	// was said there.
+	Minted  bool // Source is not a source ID
+	Email   bool // with Minted: Source hashes an email address
+	// Fresh makes the reply Reevaluate if Source already exists, to prevent a lost update.
 	Fresh   bool
 	Profile []byte
 	DataKey [DataKeyBytes]byte
 
-	// Nameless: Source was drawn and nobody will come with it again. Where a limit or a
-	// holder asks who somebody is, that is nobody; only for a new customer.
+	// Nameless marks a new anonymous customer with a random Source. Limit and holder checks treat
+	// them as no customer.
 	Nameless bool
-	// Names are further names, which nobody has by now; those of a new customer need Fresh.
+	// Names are additional, unclaimed identifiers. For a new customer they require Fresh.
 	Names []Name
-	// Merged are customers who are this one, as it turns out. What was said of them is
-	// part of Profile. Guests only, unless Accounts is set. Not for a new customer.
+	// Merged lists customers to merge into this existing one. Profile already includes their data.
+	// They must be guests unless Accounts is set.
 	Merged   []Merged
 	Accounts bool
 }
 
-// Merged is a customer who is merged into another, in the version that was read.
+// Merged identifies a customer to merge and their expected version.
 type Merged struct {
 	ID      coupon.ID
 	Version uint32
@@ -47,10 +43,10 @@ const DataKeyBytes = 32
 const (
 	customerBodyMinted = 1 << 0
 	customerBodyFresh  = 1 << 1
-	// What follows is newer than the first format.
+	// Added after the first format.
 	customerBodyNameless = 1 << 2
 	customerBodyAccounts = 1 << 3
-	customerBodyNames    = 1 << 4 // names and merged customers stand behind the profile
+	customerBodyNames    = 1 << 4 // identifiers and merged customers follow the profile
 	customerBodyEmail    = 1 << 5
 )
 
@@ -100,7 +96,8 @@ func (c *cursor) customer(r *Customer) {
 	}
 }
 
-// soundNames reports whether every name and every id is said once, and where it may be.
+// soundNames reports whether the identifiers and merged IDs are unique and consistent with the
+// flags.
 func (r *Customer) soundNames() bool {
 	creates := !r.Source.IsZero()
 	if r.Nameless && !creates || r.Email && !(creates && r.Minted) || len(r.Names) > 0 && creates && !r.Fresh || len(r.Merged) > 0 && creates {

@@ -7,21 +7,19 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Import issues one chunk of a job's codes. Chunks of a job are applied in
-// order and once: the shard remembers the highest.
+// Import issues one chunk of a job's codes. Chunks apply in order and at most once.
 type Import struct {
 	Project  uint32
 	Campaign uint32
 	Rules    coupon.CodeRules
 	Job      uint64 // catalog index of the job
 	Chunk    uint32 // from 1
-	// OldestActive is the oldest job that has not ended: those before it the shard
-	// may forget when its memory of jobs is full. 0 lets it forget none.
+	// OldestActive is the oldest unfinished job. Earlier jobs may be evicted from a full job table;
+	// 0 allows no eviction.
 	OldestActive uint64
 	Codes        []NewCode
 }
 
-// head is what stands before the codes.
 func (r *Import) head(c *coder) {
 	c.owner(&r.Project, &r.Campaign, &r.Rules)
 	c.u64(&r.Job)
@@ -55,8 +53,7 @@ func decodeImport(b []byte, r *Import) error {
 	return c.end()
 }
 
-// verifyImport reads an Import without keeping its codes, and folds every text as Apply
-// will do.
+// verifyImport decodes an Import and folds each text as Apply will, without retaining the codes.
 func verifyImport(b []byte) error {
 	var r Import
 	c := reading(b)

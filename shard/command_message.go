@@ -6,35 +6,34 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Message is a message of a queue that a command carries out. The shard remembers it in the same
-// step as what it did, so that a queue which is read again does nothing twice: apply_message.go.
+// Message identifies a queue message. It is recorded atomically with its command, so redelivery has
+// no effect.
 //
-// In the log it is a command around the other one, KindMessage. Its header has the slot, the key and the
-// fingerprint of the message; behind Project and Answer comes the whole other command, or nothing.
+// In the log it is a KindMessage envelope. The header holds Slot, Key and Fingerprint; the body
+// holds Project, Answer and the optional inner command.
 type Message struct {
 	Project uint32
-	// Slot is where it is remembered, Key the hash of what it is known by, and Fingerprint what it says.
+	// Slot is where the message is recorded. Key hashes its identity and Fingerprint its content.
 	Slot        uint16
 	Key         coupon.Hash
 	Fingerprint uint64
-	// Answer are the details of the record of a message that has changed nothing: why it was refused.
+	// Answer holds record details for a message that changed nothing, such as the decline reason.
 	Answer []byte
 }
 
-// header is that of the command around the one with h.
 func (m *Message) header(h *Header) Header {
 	return Header{Kind: KindMessage, Slot: m.Slot, Epoch: h.Epoch, NotAfter: h.NotAfter, CatalogIndex: h.CatalogIndex,
 		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, Key: m.Key, FingerprintVersion: coupon.FingerprintVersion, Fingerprint: m.Fingerprint, Actor: h.Actor}
 }
 
-// appendAround begins the command around the one with h, which is appended next.
+// appendAround appends the envelope that precedes the command with header h.
 func (m *Message) appendAround(dst []byte, h *Header) []byte {
 	around := m.header(h)
 	return m.fields(writing(AppendHeader(dst, &around))).out
 }
 
-// AppendAnswered appends a whole command that remembers a message which has changed nothing. Of h only the
-// epoch, the times, the catalog index and the actor count.
+// AppendAnswered appends a command that records a message without a change. It uses only the epoch,
+// deadline, catalog index and actor of h.
 func AppendAnswered(dst []byte, h *Header, m *Message) []byte { return m.appendAround(dst, h) }
 
 func (m *Message) fields(c *coder) *coder {
@@ -43,7 +42,7 @@ func (m *Message) fields(c *coder) *coder {
 	return c
 }
 
-// decodeMessage reads the body, and returns the command in it. What it returns aliases b.
+// decodeMessage decodes the envelope and returns the inner command, which aliases b.
 func decodeMessage(b []byte, m *Message) (command []byte, err error) {
 	c := m.fields(reading(b))
 	rest := c.in.Len()

@@ -6,14 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Opening is what a new code brings along that was used before, here or elsewhere. It stands
-// behind the other fields of a Spec with SpecOpening, and in commands alone.
+// Opening is the prior usage of an imported code. It appears only in commands, at the end of a Spec
+// with SpecOpening.
 type Opening struct {
 	Uses int64
-	// Balance is what is left of Gift. It counts where the code says itself what it was
-	// issued with.
+	// Balance is the remainder of Spec.Gift. It applies only with SpecGift.
 	Balance int64
-	// By says which customers used the code, as far as limits by customer ask for it.
+	// By lists prior uses for per-customer limits.
 	By []CustomerUses
 }
 
@@ -23,20 +22,19 @@ type CustomerUses struct {
 	Uses     int64
 }
 
-// Origin says where the money on a card came from. The numbers are in keys of the views.
+// Origin is the source of a card's funds. The values are persisted in view keys.
 type Origin uint8
 
 const (
-	OriginSold     Origin = 0 // or nobody said
+	OriginSold     Origin = 0 // also the default
 	OriginGiven    Origin = 1
 	OriginGoodwill Origin = 2
-	OriginBrought  Origin = 3 // the card had it before it came here
+	OriginBrought  Origin = 3 // imported balance
 )
 
-// originBits are the switches of a Spec that say where a card's money came from.
 const originBits = SpecGiven | SpecGoodwill | SpecOpening
 
-// Origin is where the card's money came from, to the books of this server.
+// Origin returns the source of a card's funds for accounting.
 func (m SpecMask) Origin() Origin {
 	switch {
 	case m&SpecOpening != 0:
@@ -66,7 +64,7 @@ func (o *Opening) fields(c *coder) *coder {
 	return c
 }
 
-// users is how many rows of uses a new code takes.
+// users returns the number of per-customer use rows that a new code needs.
 func (s *Spec) users() int {
 	if s.Opening == nil {
 		return 0

@@ -6,86 +6,75 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Order asks to use, or to reserve, the codes of one order: all of them or none. It is
-// for everything that needs more than the code's own counters: several codes, a
-// session, limits of a campaign. One code without any of it is a Redeem.
+// Order atomically redeems or reserves the codes of an order. A single code without a session or
+// campaign limits uses the compact Redeem instead.
 //
-// The key of a request for one code belongs to the code at (Header.Slot, Anchor), in one
-// scope with the keys of its other redemptions. That of a request for several belongs to
-// the name of the first one, see Name (P3). The order has one validity interval and one
-// catalog index, each part its own basis.
+// The idempotency key is scoped to the code at (Header.Slot, Anchor) for one code, and to Name for
+// several (P3). The order has one validity interval and catalog index; each part has its own basis.
 type Order struct {
 	Project  uint32
 	Currency uint16 // ISO 4217 numeric; 0 when there is no order amount
-	// Anchor is the ordinal, in Header.Slot, of the first code that the request names, not
-	// of the first part: a rule of sorting or what was left out may make that another one at
-	// the next try. NoCode when the name is nobody's.
+	// Anchor is the ordinal in Header.Slot of the first requested code, or NoCode if it does not
+	// exist. The first part would not do, since sorting and skipping can change it between retries.
 	Anchor   uint32
 	Amount   int64 // of the order, minor units
 	Customer coupon.ID
 	// NewCustomer creates the customer in the same step when its source is unknown.
 	NewCustomer *Customer
-	// Session is the name of the caller's reservation, a keyed hash of project and
-	// session key; zero for none. What it has reserved stands in nobody's way but its own: it
-	// is replaced when this order reserves, and used up when it redeems.
+	// Session is a keyed hash of the project and session key, or zero. Its reservation does not
+	// block this order, which replaces or consumes it.
 	Session coupon.Hash
-	// ReserveUntil makes it a reservation that lasts until this replicated time, unix
-	// milliseconds, at most coupon.SessionSecondsMax from now; 0 redeems.
+	// ReserveUntil, if nonzero, reserves instead of redeeming. It is in replicated Unix
+	// milliseconds and capped at coupon.SessionSecondsMax from now.
 	ReserveUntil int64
-	// SessionsMax is how many sessions the customer may have open, this one included;
-	// 0 for no bound. It binds reservations only.
+	// SessionsMax limits the customer's open sessions, including this one; 0 is unlimited. It
+	// applies only when reserving.
 	SessionsMax uint32
 	Parts       []Part // 1 to coupon.RedeemablesMax, no code twice, in order of application
-	// Details is what the journal keeps of the order as a whole. Of one code alone it is
-	// the part's that is kept.
+	// Details is stored in the parent record. A single code stores only its part's details.
 	Details []byte
-	// Name is NameOf the first code that the request names, in Header.Slot, when it names
-	// several; else 0. It is where the receipt lies, whatever code has the name, by now or
-	// by the next try: what exists may change between the two.
+	// Name is NameOf the first of several requested codes, or 0 for a single code. It locates the
+	// receipt in Header.Slot even if that code is created or deleted between retries.
 	Name uint64
-	// Kept lets a redemption take in a period that is over: what its session has reserved
-	// there, and no more.
+	// Kept allows usage in an elapsed period, up to the amount the session reserved in it.
 	Kept bool
-	// Shared has the order count under a limit as long as one of its codes stands that counts it there. Commands from
-	// before there was such a flag give it back with the first of those codes (S1).
+	// Shared keeps the order amount on a meter until all codes that count it are rolled back. Older
+	// commands lack it and refund the amount with the first code (S1).
 	Shared bool
-	// Paying: nobody takes the reservation over, see TakeOver.
+	// Paying protects the reservation from TakeOver.
 	Paying bool
 }
 
-// NoCode stands for the ordinal of a code that does not exist.
+// NoCode is the ordinal of a nonexistent code.
 const NoCode = ^uint32(0)
 
-// nameBit sets the names of codes apart from their ordinals, as anchors of keys.
+// nameBit distinguishes text anchors from ordinal anchors.
 const nameBit = 1 << 63
 
-// NameOf is what stands for the text of a code as the anchor of a key. h is the hash by
-// which codes are found.
+// NameOf returns the idempotency key anchor for the code text with lookup hash h.
 func NameOf(h coupon.Hash) uint64 { return h.Lo | nameBit }
 
-// Part is one code of an Order, with what was evaluated for it.
+// Part is one code of an Order and its evaluation.
 type Part struct {
 	Slot     uint16
 	Ordinal  uint32
 	Campaign uint32 // 0: standalone code
-	// BasisVersion and BasisMask are for this code what they are in a Header.
+	// BasisVersion and BasisMask are as in Header.
 	BasisVersion, BasisMask uint32
-	// Discount and Applied are the order-level discount and everything that this code
-	// takes off, without credits.
+	// Discount is the order-level discount and Applied the total discount, both excluding credits.
 	Discount, Applied int64
-	// Gift is what the card is to pay, evaluated from the balance that it had, since the
-	// parts behind it count on it; GiftMax the most that it could have paid here. When
-	// the balance that is free gives another amount, the answer is Reevaluate. GiftAsked
-	// is what the caller asked for by number, at least Gift; 0: no number.
+	// Gift is the evaluated card payment, on which later parts depend, and GiftMax its upper bound.
+	// If the unreserved balance yields another amount, the reply is Reevaluate. GiftAsked is the
+	// explicitly requested amount, at least Gift, or 0.
 	Gift, GiftMax, GiftAsked int64
-	Lines                    []int64 // what was taken off each line of the order
+	Lines                    []int64 // discount per order line
 	Takes                    []Take  // at most TakesMax
-	Details                  []byte  // see Details
+	Details                  []byte  // see AppendDetail
 	// Foreign is FlagForeign of the command, for the checks.
 	Foreign bool
 	// Order is the Amount of the order, for the checks.
 	Order int64
-	// Keeps: see Replace, whose body says it.
+	// Keeps marks a retained code; it is encoded by Replace.
 	Keeps bool
 }
 
@@ -146,13 +135,12 @@ func appendPart(dst []byte, p *Part) []byte {
 	return appendBytes(dst, p.Details)
 }
 
-// decodeOrder reads an Order; parts with their slices and customer are the caller's to
-// reuse.
+// decodeOrder decodes an Order, reusing customer and the slices of r.
 func decodeOrder(b []byte, r *Order, customer *Customer) error {
 	return decodeOrderOf(b, r, customer, 1)
 }
 
-// decodeOrderOf is decodeOrder for one that has so many parts at least.
+// decodeOrderOf is decodeOrder with a minimum number of parts.
 func decodeOrderOf(b []byte, r *Order, customer *Customer, fewest int) error {
 	c := newCursor(b)
 	parts := r.Parts[:0]
@@ -192,7 +180,6 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, fewest int) error {
 	return c.end()
 }
 
-// twice reports whether a code is there two times.
 func twice(parts []Part) bool {
 	for i := range parts {
 		for k := range i {
@@ -235,8 +222,7 @@ func (c *cursor) takeOf() Take {
 	return t
 }
 
-// requestDetails reads the details that a request filled: without the fields that only the
-// shard writes and later reads as its own.
+// requestDetails reads details and rejects tags reserved for the shard.
 func (c *cursor) requestDetails() []byte {
 	details := c.Bytes(longDetailsMax)
 	for f := newCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
@@ -248,8 +234,7 @@ func (c *cursor) requestDetails() []byte {
 	return details
 }
 
-// AppendUse appends a whole command: the order as it is, or in the form of a Redeem where
-// that says the same.
+// AppendUse appends a complete command for q, as a Redeem if that is equivalent.
 func AppendUse(dst []byte, h *Header, q *Order) []byte {
 	p := &q.Parts[0]
 	if !q.isRedeem(h) {
@@ -262,7 +247,7 @@ func AppendUse(dst []byte, h *Header, q *Order) []byte {
 	return AppendRedeem(AppendHeader(dst, h), &r)
 }
 
-// isRedeem reports that one code was asked for, and nothing beyond its own counters.
+// isRedeem reports whether q can be encoded as a Redeem.
 func (q *Order) isRedeem(h *Header) bool {
 	p := &q.Parts[0]
 	return q.Name == 0 && len(q.Parts) == 1 && len(p.Takes) == 0 && q.Session.IsZero() && q.ReserveUntil == 0 &&

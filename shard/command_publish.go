@@ -7,37 +7,36 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Publish gives codes to a customer, who is their holder from then on. The proposer only
-// guesses which codes are free: the shard decides, and writes all of it or nothing.
+// Publish atomically assigns codes to a customer. The proposer picks candidates and the shard
+// verifies that they are free.
 //
-// The key belongs to Header.Slot, which follows from the key alone.
+// The receipt is stored in Header.Slot, which is derived from the key alone.
 type Publish struct {
 	Project  uint32
 	Campaign uint32 // of every code; 0: a code without one
 	Customer coupon.ID
-	// Source is a keyed hash of the campaign and what the caller calls the publication; zero
-	// for no name. There is one publication with it for as long as its code is there.
+	// Source is a keyed hash of the campaign and the caller's source ID, or zero. It is unique
+	// while the published code exists.
 	Source coupon.Hash
-	// Once: a customer who holds a code of the campaign gets that one again.
+	// Once returns the customer's existing code of the campaign, if any.
 	Once bool
-	// Named: the caller named the one code. What stands in its way is told, and who holds it
-	// already gets the same publication again.
+	// Named means that the caller chose the code. Declines are reported, and the current holder
+	// gets the existing publication.
 	Named bool
-	// Shared: the code stays everybody's, and is only shown to the customer.
+	// Shared publishes the code without setting a holder.
 	Shared bool
-	// Lasts ends each code so many milliseconds after its publication, if it would not end
-	// before; 0: it ends when it did.
+	// Lasts, if nonzero, caps each code's validity at this many milliseconds after publication.
 	Lasts int64
-	// Codes are those that exist. Without any code only a publication that there is already is
-	// answered, and coupon.NotFound else.
+	// Codes are existing codes. A command without any codes returns an existing publication or
+	// coupon.NotFound.
 	Codes []CodePlace
-	// New are codes that come into being with the publication.
+	// New are codes to create and publish.
 	New     []NewCode
 	Rules   coupon.CodeRules // of New
 	Details []byte
 }
 
-// CodePlace is where a code lives.
+// CodePlace is the location of a code's row.
 type CodePlace struct {
 	Slot    uint16
 	Ordinal uint32
@@ -70,7 +69,7 @@ func (r *Publish) fields(c *coder) *coder {
 // AppendPublish appends the body to dst.
 func AppendPublish(dst []byte, r *Publish) []byte { return r.fields(writing(dst)).out }
 
-// decodePublish reads a Publish into the memory of the one before.
+// decodePublish decodes a Publish, reusing the slices of r.
 func decodePublish(b []byte, r *Publish) error {
 	c := reading(b)
 	*r = Publish{Codes: r.Codes[:0], New: r.New[:0]}
@@ -114,7 +113,7 @@ func appendPlaces(dst []byte, places []CodePlace) []byte {
 	return c.out
 }
 
-// Published appends to dst the codes that the record of a publication gave away.
+// Published appends the codes of a publication record to dst.
 func Published(dst []CodePlace, rec *Record) []CodePlace {
 	if rec.Kind != KindPublish {
 		return dst

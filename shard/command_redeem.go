@@ -6,30 +6,27 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Bodies of commands. What is read has slices that alias the command. Those of this file that
-// are written out in two functions are the same fields in both.
+// Decoded bodies alias the command. Hand-written encoders and decoders must list the same fields.
 
-// Redeem asks for one use of the code at (Header.Slot, Ordinal). The amounts
-// were evaluated outside; what only the shard may decide (limits, balance,
-// holder, dates of the code) it decides from its own state.
+// Redeem requests one use of the code at (Header.Slot, Ordinal). The proposer evaluates the
+// amounts; the shard checks limits, balance, holder and dates.
 type Redeem struct {
 	Ordinal  uint32
 	Project  uint32
 	Campaign uint32 // 0: standalone code
 	Currency uint16 // of the order, ISO 4217 numeric; 0 when there is no order amount
-	// Order, Discount, Applied are the order's amount, its order-level discount
-	// and everything taken off, in minor units, each within coupon.AmountMax.
+	// Order, Discount and Applied are the order amount, order-level discount and total discount, in
+	// minor units up to coupon.AmountMax.
 	Order, Discount, Applied int64
-	// GiftMax is the most that may be taken from a gift card: what the balance has
-	// of it is taken. GiftAsked is what the caller asked for by number, which may
-	// be more than the order needs; a card that has less is refused. 0: no number.
+	// GiftMax is the maximum debit from a card. GiftAsked is the explicitly requested amount, or 0.
+	// It may exceed the order's needs, and a card with less is declined.
 	GiftMax, GiftAsked int64
 	Customer           coupon.ID
 	// NewCustomer creates the customer in the same step when its source is unknown.
 	// Only for a customer whose slot this shard owns.
 	NewCustomer *Customer
-	Lines       []int64 // what was taken off each line of the order; at most 1,000
-	Details     []byte  // see Details
+	Lines       []int64 // discount per order line; at most 1,000
+	Details     []byte  // see AppendDetail
 }
 
 const (
@@ -62,7 +59,7 @@ func AppendRedeem(dst []byte, r *Redeem) []byte {
 	return dst
 }
 
-// decodeRedeem reads a Redeem; lines and customer are the caller's to reuse.
+// decodeRedeem decodes a Redeem, reusing customer and r.Lines.
 func decodeRedeem(b []byte, r *Redeem, customer *Customer) error {
 	creates, err := readRedeem(b, r, customer, true)
 	if creates {
@@ -71,8 +68,7 @@ func decodeRedeem(b []byte, r *Redeem, customer *Customer) error {
 	return err
 }
 
-// verifyRedeem reads a Redeem without keeping its lines: it stands before every
-// proposal and need not make room for a thousand of them.
+// verifyRedeem runs before every proposal, so it discards the lines to avoid allocating.
 func verifyRedeem(b []byte) error {
 	var r Redeem
 	var customer Customer
@@ -127,18 +123,18 @@ func (c *cursor) lines(dst []int64, keep bool) []int64 {
 	return dst
 }
 
-// Rollback gives a redemption back, wholly or for a gift card in part.
+// Rollback reverses a redemption. Gift card payments may be refunded in part.
 type Rollback struct {
 	Redemption coupon.ID // its slot is Header.Slot
 	Project    uint32
-	Amount     int64 // minor units; RollbackAll for what is left
+	Amount     int64 // minor units, or RollbackAll
 	Details    []byte
-	// Archived is the redemption's record when it was found in the history, and Back its
-	// newest rollback that was found anywhere: as AppendArchived makes them.
+	// Archived is the redemption's record if it came from the history, and Back its newest
+	// rollback. Both are encoded by AppendArchived.
 	Archived, Back []byte
 }
 
-// RollbackAll asks for everything that was not given back yet.
+// RollbackAll refunds the entire remaining amount.
 const RollbackAll = int64(-1)
 
 // AppendRollback appends the body to dst.
@@ -159,7 +155,7 @@ func decodeRollback(b []byte, r *Rollback) error {
 	return r.verifyArchived()
 }
 
-// rollback reads a Rollback, or what goods give back of a redemption: that may be nothing.
+// rollback decodes a Rollback. The amount may be zero in a return.
 func (c *cursor) rollback(r *Rollback, goods bool) {
 	*r = Rollback{Redemption: c.id(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax)}
 	r.Archived, r.Back = c.Bytes(archivedBytesMax), c.Bytes(archivedBytesMax)
@@ -168,11 +164,11 @@ func (c *cursor) rollback(r *Rollback, goods bool) {
 	}
 }
 
-// NewCode is a code that is to exist.
+// NewCode is a code to be issued.
 type NewCode struct {
-	Hash   coupon.Hash // of the folded text, keyed; its slot is where the code lives
+	Hash   coupon.Hash // keyed hash of the folded text; determines the slot
 	Issued []byte      // trimmed and in NFC
-	Spec   Spec        // what differs from the campaign; Mask 0 for nothing
+	Spec   Spec        // overrides of the campaign's values
 }
 
 // Create issues one code.
@@ -202,7 +198,6 @@ func (n *NewCode) fields(c *coder) *coder {
 	return c
 }
 
-// owner is whose the new codes are, and by which rules they are read.
 func (c *coder) owner(project, campaign *uint32, rules *coupon.CodeRules) {
 	c.u32(project, campaign)
 	c.rules(rules)

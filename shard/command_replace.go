@@ -8,25 +8,24 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Replace has an order redeem anew, in the place of all that it has redeemed: what is in Was is given back, and Order
-// is redeemed, at one moment. So nobody else can take what the order has in between, and its own use is not in its way.
+// Replace atomically rolls back Was and redeems Order, so other requests cannot take the order's
+// codes in between and its own usage does not block it.
 //
-// A code that is in both stays with the order. Its use stays where it was counted: in the day of then, by the limit of
-// then. Of money the same holds where the code takes no more than before (Keeps): such a code is not asked whether it
-// could be redeemed today. If a budget counts what its order costs, it has the takes of its budgets, and these alone are
-// asked. Parts of codes that stay have no Take of MeasureUses.
+// A code in both is retained. Its use remains in the original period and limit, so its part has no
+// MeasureUses take. If it needs no more value than before (Part.Keeps), its amounts remain there
+// too and it is not revalidated. If a budget counts its order amount, the part carries its budget
+// takes, and only those are checked.
 //
-// A code of which all in Was is of the past Keeps only as a part of the past (TagPast), which takes nothing. Else it is asked
-// and counted like a new one.
+// A code with only historical redemptions in Was can set Keeps only on a TagPast part, which
+// consumes nothing. Otherwise it is treated as new.
 //
-// Order has a Name, which is that of the order of the shop, and reserves nothing. It may have no parts: then nothing is
-// redeemed any more.
+// Order must be named after the shop's order and must not reserve. It may have no parts.
 type Replace struct {
 	Order Order
-	Was   []Rollback // what stands of the order's redemptions, each to be given back wholly
-	// BackUntil is when the project's window for rollbacks closes for the first of them.
+	Was   []Rollback // the order's active redemptions, each rolled back in full
+	// BackUntil is the earliest end of their rollback windows.
 	BackUntil int64
-	// Sale is the order as the shop has it from now on, where the shop has written it down; else nil.
+	// Sale is the updated order, or nil if the shop has not stored one.
 	Sale     *Sale
 	SaleSlot uint16
 }
@@ -54,14 +53,14 @@ func AppendReplace(dst []byte, r *Replace) []byte {
 	return appendBytes(binary.LittleEndian.AppendUint16(dst, r.SaleSlot), sale)
 }
 
-// decodeReplace reads a Replace; its order is one that the caller reuses, as is the customer.
+// decodeReplace decodes a Replace into r and the reusable order and customer.
 func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error {
 	c, was := newCursor(b), r.Was[:0]
 	if err := decodeOrderOf(c.Bytes(replaceBytesMax), order, customer, 0); err != nil {
 		return err
 	}
 	keeps := c.Uvarint()
-	r.BackUntil, r.Sale = c.i64(), nil // not the order, which may be the caller's
+	r.BackUntil, r.Sale = c.i64(), nil // do not reset r.Order, which order may point to
 	for range c.Count(replacedMax) {
 		was = append(was, Rollback{})
 		c.rollback(&was[len(was)-1], false)
@@ -103,13 +102,13 @@ func (r *Replace) verifyWas() error {
 	return nil
 }
 
-// Replaced is what the rollback of a redemption says that was replaced when its order changed (TagReplaced).
+// Replaced links a rollback to the redemptions that replaced it (TagReplaced).
 type Replaced struct {
-	By   coupon.ID // the record of what the order has redeemed since then
-	Next coupon.ID // the redemption of the same code among that; zero where the code has left the order
+	By   coupon.ID // the new parent record
+	Next coupon.ID // the code's new redemption; zero if it was removed
 }
 
-// Replaced reads the field; false for a record that has none.
+// Replaced returns the TagReplaced field, if present.
 func (r *Record) Replaced() (by Replaced, ok bool) {
 	b := DetailOf(r.Details, TagReplaced)
 	if r.Kind != KindRollback || len(b) != 16 {
@@ -123,14 +122,14 @@ func appendReplaced(details []byte, by Replaced) []byte {
 	return AppendDetail(details, TagReplaced, binary.LittleEndian.AppendUint64(b, packID(by.Next)))
 }
 
-// AppendChanged notes in the details of a Sale that the order changes together with what it has redeemed.
+// AppendChanged marks the details of a Sale as changing together with its redemptions.
 func AppendChanged(details []byte) []byte { return AppendDetail(details, TagGoesOn, []byte{1}) }
 
-// IsChanged reports an order of the shop that AppendChanged was used for: what it costs from then on is no correction, but
-// what the customer bought.
+// IsChanged reports whether r was marked by AppendChanged. Its amount is then a changed purchase,
+// not a correction.
 func (r *Record) IsChanged() bool { return r.Kind == KindSale && HasField(r.Details, TagGoesOn) }
 
-// GoesOnFrom is the redemption whose place one took when its order changed (TagGoesOn); zero for none.
+// GoesOnFrom returns the redemption that r replaced (TagGoesOn), or zero.
 func (r *Record) GoesOnFrom() coupon.ID {
 	if b := DetailOf(r.Details, TagGoesOn); r.Kind == KindRedeem && len(b) == 8 {
 		return unpackID(binary.LittleEndian.Uint64(b))

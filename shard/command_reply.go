@@ -2,21 +2,19 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Reply is the answer to one command: a plain value, filled by Apply. Which
-// fields mean something depends on the outcome and the kind.
+// Reply is the result of a command. The outcome and command kind determine which fields are set.
 type Reply struct {
 	Outcome coupon.Outcome
 	Scope   Scope
-	// Part and Take say what refused an Order: the place of the code among the parts,
-	// from 0, and of the limit among its takes, from 1; 0 when it was none of them.
+	// Part is the 0-based index of an Order's declined part. Take is the 1-based index of the
+	// responsible limit, or 0.
 	Part, Take uint8
-	// Replayed: an earlier command with the same key did this; the fields are
-	// those of then.
+	// Replayed marks the result of an earlier command with the same key.
 	Replayed bool
 	ID       coupon.ID // of the redemption, rollback or customer
 	Seq      uint64    // journal sequence of the record; 0 when none was written
-	Stamp    int64     // replicated time of the change, or of the refusal
-	// CatalogIndex is what a Stale command must be evaluated at, at least.
+	Stamp    int64     // replicated time of the decision
+	// CatalogIndex is the minimum index at which to reevaluate a Stale command.
 	CatalogIndex  uint64
 	Slot          uint16
 	Ordinal       uint32 // of the code
@@ -24,24 +22,22 @@ type Reply struct {
 	Customer      coupon.ID
 	Uses          int64 // of the code, after
 	Balance       int64 // of the card, after
-	Applied       int64 // taken off the order or given back to it, credits included; or credits moved
-	ReservedUntil int64 // replicated time at which a reservation ends
+	Applied       int64 // amount applied or refunded, including credits; or the balance change
+	ReservedUntil int64 // expiration of the reservation, in replicated time
 	Created       uint32
 	Failed        uint32
-	// FailedRows are the codes of an import chunk that were refused. They belong
-	// to the receiver.
+	// FailedRows lists the declined codes of an import chunk. The receiver owns the slice.
 	FailedRows []FailedRow
 }
 
 // FailedRow is one code of a chunk that could not be issued.
 type FailedRow struct {
-	Row     uint32 // place in the chunk, from 0
+	Row     uint32 // index in the chunk
 	Outcome coupon.Outcome
 }
 
-// fill answers with what a record says was done. The first answer and every
-// replay are made here, so that they cannot differ (P3); Version alone is no part
-// of the record.
+// fill builds both first replies and replays from the record, so they cannot differ (P3) except in
+// Version.
 func (r *Reply) fill(rec *Record) {
 	*r = Reply{
 		Outcome: coupon.OK, ID: rec.ID, Seq: rec.Seq, Stamp: rec.Stamp,
@@ -61,7 +57,7 @@ func (r *Reply) fill(rec *Record) {
 		r.Created = 1
 	case KindCustomer, KindForget:
 		if r.ID = rec.Customer; rec.Flags&RecordCreated != 0 {
-			r.ID = rec.ID // the creation is the event that the id names
+			r.ID = rec.ID // a customer's ID is that of the creation record
 		}
 		r.Customer, r.Ordinal = r.ID, 0
 	case KindImport:
@@ -69,7 +65,6 @@ func (r *Reply) fill(rec *Record) {
 	}
 }
 
-// replay answers with the record of what was done then.
 func (r *Reply) replay(rec *Record) {
 	r.fill(rec)
 	r.Replayed = true

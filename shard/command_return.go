@@ -7,12 +7,11 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Release lets go what a session has reserved, or only what it has of one code. Nothing of
-// it is in the journal, since nothing was consumed. Where there is nothing to let go
-// the answer is NotFound.
+// Release releases a reservation, or one code of it. It writes no record. The reply is NotFound if
+// nothing is reserved.
 type Release struct {
 	Session coupon.Hash
-	// OneCode: only the code at (Header.Slot, Ordinal).
+	// OneCode releases only the code at (Header.Slot, Ordinal).
 	OneCode bool
 	Ordinal uint32
 }
@@ -28,31 +27,27 @@ func (r *Release) fields(c *coder) *coder {
 // AppendRelease appends the body to dst.
 func AppendRelease(dst []byte, r *Release) []byte { return r.fields(writing(dst)).out }
 
-// Reversal is the body of a KindOrderRollback, which undoes an order, and of a KindReturn,
-// which takes goods of it back. Children name every redemption of the order, in
-// any sequence, each as a rollback of its own would: with its amount, and with what the
-// history has of it. Those that were given back before are passed over; when nothing
-// is left of any the answer is AlreadyRolledBack.
+// Reversal is the body of KindOrderRollback and KindReturn. Children holds a Rollback for every
+// redemption of the order, in any sequence. Those already rolled back are skipped; if all are, the
+// reply is AlreadyRolledBack.
 //
-// After a return (Goods) the codes stay used. Then the amount of each child is what it took
-// for the goods: 0 for nothing, and less is given back where less is left. A redemption of
-// one code alone is parent and only child. With FlagWhole the children are of several requests
-// for one order, and a parent of one code alone is one of them.
+// After a return (Goods) the codes remain used. Each child's amount is its share of the returned
+// items, may be 0, and is capped at the remainder. A single-code redemption is both parent and
+// child. With FlagWhole the children span several requests for one order.
 type Reversal struct {
 	Parent  coupon.ID // its slot is Header.Slot
 	Project uint32
-	Details []byte // of the whole
-	// Archived is the parent's record when it was found in the history, as AppendArchived
-	// makes it.
+	Details []byte // for the parent record
+	// Archived is the parent's record, encoded by AppendArchived, if it came from the history.
 	Archived []byte
-	Children []Rollback // 1 to coupon.RedeemablesMax; none for goods of an order whose codes were all taken off (Replace)
+	Children []Rollback // up to coupon.RedeemablesMax; empty only for a return after Replace removed all codes
 	Goods    bool       // a KindReturn
-	// Before is the record of the newest return that the amounts know of; 0 for none.
-	// When another one came since, the answer is LookAgain.
+	// Before is the sequence of the last return reflected in the amounts, or 0. If there is a newer
+	// one, the reply is LookAgain.
 	Before uint64
 }
 
-// alone returns the parent among the children, where it is of one code that was redeemed alone; else nil.
+// alone returns the child that is also the parent, or nil.
 func (r *Reversal) alone(h *Header) *Rollback {
 	if r.Goods && (len(r.Children) == 1 || isWhole(h)) {
 		for i := range r.Children {
@@ -64,7 +59,6 @@ func (r *Reversal) alone(h *Header) *Rollback {
 	return nil
 }
 
-// isWhole reports a return to all requests for an order.
 func isWhole(h *Header) bool { return h.Kind == KindReturn && h.Flags&FlagWhole != 0 }
 
 // AppendReversal appends the body to dst.
@@ -115,7 +109,7 @@ func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 	return r.verifyArchived()
 }
 
-// verifyArchived reports whether what is brought along is about the parent.
+// verifyArchived checks that the attached record is the parent's.
 func (r *Reversal) verifyArchived() error {
 	if len(r.Archived) == 0 {
 		return nil

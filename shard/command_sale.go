@@ -2,28 +2,27 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Sale writes an order of the shop as it is from now on: the whole of it, each time. Its
-// proposer has read the order as it was up to the record Header.Seen.
+// Sale stores the complete new state of an order, which the proposer read as of Header.Seen.
 type Sale struct {
 	Project uint32
-	// Order is the record that the order began with, a sale or a redemption; zero: this one.
+	// Order is the order's first record, a sale or redemption. It is zero for a new order.
 	Order    coupon.ID
 	Customer coupon.ID
 	Currency uint16
 	Amount   int64
-	Discount int64 // that the shop says it gave
-	// Count is what the order counts for among its customer's: 1; 0 while it is not paid and
-	// once it is cancelled; more for what somebody ordered before the shop moved here.
+	Discount int64 // as reported by the shop
+	// Count is the contribution to the customer's order count: 1 if paid, 0 if unpaid or cancelled,
+	// and more for imported order totals.
 	Count int64
-	// Over: it is cancelled. Then what was redeemed on it counts as no order either.
+	// Over marks a cancelled order. Its redemptions do not count as an order either.
 	Over bool
-	// GivesBack: with that, what was redeemed on it is to be given back. The engine does it, and
-	// finds the record again after a stop.
+	// GivesBack, with Over, has the engine roll back the order's redemptions, even across a
+	// restart.
 	GivesBack bool
 	Details   []byte
 }
 
-// Happening is something else that a customer did: a custom event. It changes nothing.
+// Happening records a custom event of a customer. It changes no other state.
 type Happening struct {
 	Project  uint32
 	Customer coupon.ID

@@ -2,8 +2,7 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// SpecMask names the fields of a Spec that are present. The bits are in the
-// log and the snapshot for ever.
+// SpecMask is the set of fields present in a Spec. The bits are persisted and must not change.
 type SpecMask uint16
 
 const (
@@ -18,23 +17,22 @@ const (
 	SpecInfo
 	SpecCategory
 	SpecDisabled
-	SpecHolderOnly // a switch: without a holder nobody may redeem
-	// SpecGiven and SpecGoodwill are switches of cards: their money was given away, or makes good
-	// for something. Both together say that it was sold, as neither does of a card of which nobody
-	// said anything.
+	SpecHolderOnly // flag: not redeemable without a holder
+	// SpecGiven and SpecGoodwill mark a card's funds as a giveaway or as compensation. Both
+	// together mean sold, which is also the default.
 	SpecGiven
 	SpecGoodwill
-	// SpecOpening: the code brings something along. Stored, it says that a card's money did.
+	// SpecOpening marks a code with an Opening. On a stored card it marks an imported balance.
 	SpecOpening
 
 	specMaskAll = 1<<iota - 1
 )
 
-// Unlimited is a limit that never refuses.
+// Unlimited disables a limit.
 const Unlimited = int64(-1)
 
-// Spec is what a code says of itself, apart from its campaign. Fields whose bit
-// is not in Mask are zero and not stored.
+// Spec holds a code's overrides of its campaign's values. Fields absent from Mask are zero and not
+// stored.
 type Spec struct {
 	Mask        SpecMask
 	Limit       int64 // uses; Unlimited for no limit
@@ -49,11 +47,11 @@ type Spec struct {
 	Category    []byte
 	PIN         coupon.PIN // it has no bit in Mask
 
-	past    past     // of a stored code; in no command
-	lots    lots     // the same
-	pending pendings // the same
-	tries   pinTries // the same
-	debt    int64    // the same
+	past    past // this and the next four are never in commands
+	lots    lots
+	pending pendings
+	tries   pinTries
+	debt    int64
 	Opening *Opening // only in commands
 }
 
@@ -121,8 +119,8 @@ func (s *Spec) blobs() [4]specBlob {
 	}
 }
 
-// boundedLimits holds counts and amounts to what the API can express, so that no
-// sum of two wraps.
+// boundedLimits reports whether the values are in the API's range, where adding two cannot
+// overflow.
 func boundedLimits(limit, perCustomer, gift int64) bool {
 	return limit >= Unlimited && limit <= coupon.IntMax &&
 		perCustomer >= 0 && perCustomer <= coupon.IntMax && gift >= 0 && gift <= coupon.AmountMax

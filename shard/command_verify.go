@@ -4,9 +4,8 @@ import (
 	"fmt"
 )
 
-// Verify reads a command as Apply would, without applying it. Whoever proposes
-// asks first: a command that cannot be understood once it is committed stops the
-// group, and no request of a caller may do that (R6). Errors wrap ErrFormat.
+// Verify decodes a command without applying it. Proposers must call it, because a malformed
+// committed command stops the group (R6). Errors wrap ErrFormat.
 func Verify(cmd []byte) error {
 	var h Header
 	body, _, err := decodeCommand(cmd, &h)

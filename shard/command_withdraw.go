@@ -2,15 +2,15 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// WithdrawVersion is the active version of the log since which codes can be withdrawn.
+// WithdrawVersion is the first log version that supports Withdraw.
 const WithdrawVersion = 3
 
-// Withdraw takes codes out of use that are to be deleted one by one, or gives them back.
+// Withdraw suspends codes ahead of their deletion, or reinstates them.
 type Withdraw struct {
 	Project uint32
-	// Back: those of the codes that were withdrawn redeem again.
+	// Back reinstates withdrawn codes.
 	Back bool
-	// Used: also codes that somebody uses already.
+	// Used includes codes that are in use.
 	Used  bool
 	Codes []CodePlace // of this shard, up to coupon.ImportChunkCodesMax
 }

@@ -8,26 +8,26 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// The first releases could divide the slots between several logs, each with a state and a journal of its own. Joining makes
-// one state of these, while nothing else uses them. Rows stay in their slots, and so every id stays. What changes is the
-// sequence of each record, and with it every row that names one (S17).
+// Early releases could split the slots across several logs. Join merges their states offline. Rows
+// keep their slots and IDs; record sequences and all references to them are renumbered (S17).
 
-// Log is what one of several logs has led to.
+// Log is the state of one log to be joined.
 type Log struct {
 	State *Shard
-	// Archived appends a record that State has no more.
+	// Archived appends a record that is no longer in State.
 	Archived func(dst []byte, seq uint64) ([]byte, error)
 }
 
-// Revise changes what the details of a record say of other records; seqOf gives the sequence that one of its log has now.
+// Revise rewrites the sequences in a record's details. seqOf maps old sequences of its log to new
+// ones.
 type Revise func(rec *Record, seqOf func(uint64) uint64) error
 
-// Joining is a state that is being made: first all records are taken with Next, then the state with Snapshot.
+// Joining is a join in progress. Read the records with Next, then the state with Snapshot.
 type Joining struct {
 	logs     []*joinedLog
 	revise   Revise
 	whole    *Shard
-	archived uint64 // of the one journal
+	archived uint64 // in the joined journal
 	last     uint64
 	given    uint64 // by Next
 	chain    uint64
@@ -37,15 +37,15 @@ type Joining struct {
 
 type joinedLog struct {
 	Log
-	// seqs has, for each record, its sequence in the one journal.
+	// seqs maps each record to its joined sequence.
 	seqs []uint64
-	// So many records, issues and codes are in the one state.
+	// Counts joined so far.
 	records       int
 	issues, codes uint32
 }
 
-// Join begins. The logs are in the order of their slots, and have all of them. Their states are of no use afterwards, and are
-// closed after the Joining. It takes 8 bytes for each record, also of the archived ones.
+// Join starts joining logs, which must cover all slots in order. Their states become unusable and
+// must be closed after the Joining. It needs 8 bytes per record, including archived ones.
 func Join(logs []Log, revise Revise) (*Joining, error) {
 	j, slot := &Joining{revise: revise}, 0
 	for i, l := range logs {
@@ -65,10 +65,10 @@ func Join(logs []Log, revise Revise) (*Joining, error) {
 	return j, nil
 }
 
-// Close gives the memory back.
+// Close frees the joined state.
 func (j *Joining) Close() { j.whole.Close() }
 
-// number puts all records in the order of lists and events: by time, and at one time by log.
+// number assigns sequences by time and then by log, the order used by lists and events.
 func (j *Joining) number() error {
 	for _, l := range j.logs {
 		if err := l.readStamps(); err != nil {
@@ -90,13 +90,13 @@ func (j *Joining) number() error {
 		j.logs[first].seqs[at[first]] = j.last
 		at[first]++
 	}
-	for _, l := range j.logs { // what is before an old record is old
+	for _, l := range j.logs { // any record before an archived one is old enough
 		j.archived = max(j.archived, l.seqOf(l.State.journal.archived))
 	}
 	return nil
 }
 
-// readStamps has seqs hold the time of each record. One that a wrong clock stamped is as old as what came after it.
+// readStamps fills seqs with timestamps, lowering those of a wrong clock to keep them ordered.
 func (l *joinedLog) readStamps() (err error) {
 	l.seqs = make([]uint64, l.State.LastSeq())
 	var b []byte
@@ -126,7 +126,7 @@ func (l *joinedLog) encoded(dst []byte, seq uint64) ([]byte, error) {
 	return b, nil
 }
 
-// seqOf is the sequence that a record has in the one journal; 0 stays none.
+// seqOf returns the joined sequence, or 0 for 0.
 func (l *joinedLog) seqOf(seq uint64) uint64 {
 	if seq = min(seq, uint64(len(l.seqs))); seq == 0 {
 		return 0
@@ -134,7 +134,7 @@ func (l *joinedLog) seqOf(seq uint64) uint64 {
 	return l.seqs[seq-1]
 }
 
-// fromOn is for "this record and all after it", which may name one that is still to come.
+// fromOn maps an inclusive lower bound, which may refer to a future record.
 func (l *joinedLog) fromOn(seq uint64) uint64 {
 	if seq == 0 {
 		return 0
@@ -142,7 +142,7 @@ func (l *joinedLog) fromOn(seq uint64) uint64 {
 	return l.seqOf(seq-1) + 1
 }
 
-// Seq is the sequence that a record of a log has in the one journal.
+// Seq returns the joined sequence of a record in the given log.
 func (j *Joining) Seq(log int, seq uint64) uint64 {
 	if log >= len(j.logs) {
 		return 0
@@ -150,8 +150,8 @@ func (j *Joining) Seq(log int, seq uint64) uint64 {
 	return j.logs[log].seqOf(seq)
 }
 
-// After is where a reader goes on who has read each log up to a record: before the first that it has not read. So it may
-// meet some a second time.
+// After converts per-log read positions to the position before the first unread record. Some
+// records may be read again.
 func (j *Joining) After(read []uint64) uint64 {
 	after := j.last
 	for i, l := range j.logs {
@@ -162,10 +162,10 @@ func (j *Joining) After(read []uint64) uint64 {
 	return after
 }
 
-// Archived is how many of the records belong into the history.
+// Archived returns the number of records that belong in the history.
 func (j *Joining) Archived() uint64 { return j.archived }
 
-// Next appends the next record of the one journal to dst.
+// Next appends the next joined record to dst.
 func (j *Joining) Next(dst []byte) (_ []byte, err error) {
 	l := j.nextLog()
 	if l == nil {
@@ -206,7 +206,7 @@ func (j *Joining) nextLog() *joinedLog {
 	return nil
 }
 
-// keep has the state know a record: as archived, or in its journal.
+// keep adds a record to the joined journal or accounts for it as archived.
 func (j *Joining) keep(l *joinedLog, f front) {
 	id := f.id()
 	t := &l.State.slots[id.Slot]
@@ -221,7 +221,7 @@ func (j *Joining) keep(l *joinedLog, f front) {
 	}
 }
 
-// takeIssues moves what a log has issued up to a record into the one order of creation.
+// takeIssues adds the codes issued up to a record to the joined creation order.
 func (j *Joining) takeIssues(l *joinedLog, upTo uint64) {
 	s, whole := l.State, j.whole
 	for ; l.issues < s.issues.n && s.issueAt(l.issues).seq() <= upTo; l.issues++ {
@@ -242,7 +242,7 @@ func (j *Joining) takeIssues(l *joinedLog, upTo uint64) {
 	}
 }
 
-// renumberCode has a code name its last use, and the changes of its terms, by their new sequences.
+// renumberCode renumbers a code's last use and terms history.
 func (l *joinedLog) renumberCode(slot uint16, row codeRow) {
 	if extra := l.State.extraOf(slot, row); extra != nil {
 		extra.past().renumber(l.seqOf, l.fromOn)
@@ -251,7 +251,7 @@ func (l *joinedLog) renumberCode(slot uint16, row codeRow) {
 	row.setUse(row.use()&^useMask | l.seqOf(row.lastUse()))
 }
 
-// Snapshot takes the records that are left, and returns the one state.
+// Snapshot consumes the remaining records and returns the joined state.
 func (j *Joining) Snapshot() (*Snapshot, error) {
 	var b []byte
 	for j.given < j.last {

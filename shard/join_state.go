@@ -10,8 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// What several logs have beside their journals and the order of their codes, in one state.
-
 func (j *Joining) joinRest() error {
 	s := j.whole
 	budget := int64(0)
@@ -41,13 +39,13 @@ func (j *Joining) joinRest() error {
 	s.generation.Store(j.logs[0].State.generation.Load())
 	s.sweepAt = [2]uint64{j.archived + 1, j.archived + 1}
 	s.jobOrder = slices.Sorted(maps.Keys(s.jobs))
-	s.jobOrder = s.jobOrder[max(0, len(s.jobOrder)-jobsMax):] // the lowest make way, as ever
+	s.jobOrder = s.jobOrder[max(0, len(s.jobOrder)-jobsMax):] // evict the oldest
 	j.takeForgotten()
 	j.takeReservations()
 	return nil
 }
 
-// takeSlots takes the tables of a log as they are, each in the memory that it lies in.
+// takeSlots adopts a log's tables without copying them out of their arenas.
 func (j *Joining) takeSlots(from *Shard) error {
 	for slot := range uint16(coupon.Slots) {
 		t := &from.slots[slot]
@@ -61,7 +59,7 @@ func (j *Joining) takeSlots(from *Shard) error {
 	return nil
 }
 
-// takeCampaigns adds up the counters. The terms are the same in all logs, since no change is under way.
+// takeCampaigns sums the counters. Terms are equal in all logs, since no change is in progress.
 func (j *Joining) takeCampaigns(l *joinedLog) {
 	for ordinal, c := range l.State.campaigns {
 		if c == nil {
@@ -73,8 +71,8 @@ func (j *Joining) takeCampaigns(l *joinedLog) {
 			j.whole.campaigns[ordinal] = one
 		}
 		one.fence, one.endedAt, one.Ended = max(one.fence, c.fence), max(one.endedAt, c.endedAt), one.Ended || c.Ended
-		// The logs began to count one after the other. A use in between stays counted for its customer when it is given back,
-		// where the earliest would give back one that was never counted.
+		// The logs began counting at different times. Use the latest: it may leave a rolled-back
+		// use counted, but never refunds an uncounted one.
 		one.countedFrom = max(one.countedFrom, l.fromOn(c.countedFrom))
 		sums := one.Counters.list()
 		for i, v := range c.Counters.list() {
@@ -83,7 +81,7 @@ func (j *Joining) takeCampaigns(l *joinedLog) {
 	}
 }
 
-// takeJobs adds up what jobs have done. None of them goes on.
+// takeJobs sums job progress. No job is active.
 func (j *Joining) takeJobs(l *joinedLog) {
 	for _, id := range l.State.jobOrder {
 		job, one := l.State.jobs[id], j.whole.jobs[id]
@@ -110,8 +108,8 @@ func (j *Joining) takeForgotten() {
 	}
 }
 
-// takeReservations keeps those that are not over. A session that has reserved in two logs keeps what lasts longer, as
-// one that validates again does.
+// takeReservations copies unexpired reservations. A session present in two logs keeps the later
+// one.
 func (j *Joining) takeReservations() {
 	s := j.whole
 	for _, l := range j.logs {
@@ -123,7 +121,7 @@ func (j *Joining) takeReservations() {
 	}
 }
 
-// renumber changes the records that a past names: one, or one and all after it.
+// renumber rewrites the record references and the lower bound in p.
 func (p past) renumber(one, fromOn func(uint64) uint64) {
 	if len(p) == 0 {
 		return

@@ -2,39 +2,37 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Memory is what the shard holds, in bytes unless it says otherwise.
+// Memory describes a shard's memory usage. Sizes are in bytes.
 type Memory struct {
-	Logical int64 // counted alike on every replica; what the budget bounds
-	Live    int64 // blocks of the arena in use: the tables below, and little else
+	Logical int64 // equal on all replicas; limited by Budget
+	Live    int64 // arena blocks in use
 	Budget  int64
 	Codes   uint32 // ever issued
 	Records uint64 // in the journal
 	Tables  Tables
 }
 
-// Tables is the memory of each table, unused ends of chunks included; for extra blocks
-// and customers the bytes that were asked for.
+// Tables holds table sizes, including unused chunk space. Extra blocks and profiles count their
+// requested size.
 type Tables struct {
 	Codes  int64 // rows, texts, issues and the order of creation
 	Extras int64
 	// Deprecated: Use Extras.
 	Sides     int64
 	Customers int64 // rows and encrypted profiles
-	Uses      int64 // of codes by customers, and under limits beyond the code's own
-	Journal   int64 // records and the ways to them
+	Uses      int64 // per-customer uses and meters
+	Journal   int64 // records and their lookup rows
 	Indexes   int64 // pages, also those of the receipts
 }
 
-// Crowded reports that the memory taken from the system is far above what the budget
-// bounds, by freed blocks that nothing fits, or that the system has none left. A node then refuses what would grow, before
-// it is proposed.
+// Crowded reports whether fragmentation has pushed mapped memory far above the budget, or the
+// system is out of memory. The node then rejects growth before proposing it.
 func (s *Shard) Crowded() bool {
 	return s.mapped.Load() > 2*s.budget.Load()+crowdedSlackBytes || s.starved()
 }
 
-// Memory returns sizes: the sums as of the last applied entry, the tables as
-// each slot is met. It walks all slots, in well under a millisecond: for a scrape
-// of metrics, not for a request.
+// Memory returns totals as of the last entry, and table sizes. It scans all slots in under a
+// millisecond; use it for metrics, not per request.
 func (s *Shard) Memory() Memory {
 	m := Memory{
 		Logical: s.logicalSeen.Load(), Live: s.used.Load(), Budget: s.budget.Load(),
@@ -67,5 +65,4 @@ func (t *slot) measure(m *Tables) {
 	}
 }
 
-// bytes is the memory of the table's chunks.
 func (t *rows) bytes(size int) int64 { return int64(len(t.chunks)) * rowsPerChunk * int64(size) }

@@ -7,18 +7,13 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// A batch is about codes that lie in memory and in no cache, each in places of its
-// own. Taken one after the other, every one of them waits for its slot, its index
-// page, its row and its text. So before a batch is looked at or applied, the processor
-// is asked for all slots, then for all pages, and so on: the waits overlap. Nothing is
-// decided here, and a wrong guess costs a little time.
+// Each code in a batch misses the CPU cache on its slot, index page, row and text. Prefetching each
+// level for the whole batch overlaps the misses. It never affects results.
 
-// prefetchMax is for how many codes memory is asked at a time: what they need is about
-// half of a first-level cache.
+// prefetchMax is the batch size, chosen to fill about half of an L1 cache.
 const prefetchMax = 32
 
-// PrefetchIndex says that Look will be asked for a code with this hash: first its slot and its
-// index page are fetched. There is something else to do until then.
+// PrefetchIndex prefetches the slot and index page for a later Look.
 func (s *Shard) PrefetchIndex(h coupon.Hash) {
 	arena.Fetch(&s.slots[h.Slot()].text)
 	p := s.rlock(h.Slot())
@@ -26,7 +21,7 @@ func (s *Shard) PrefetchIndex(h coupon.Hash) {
 	p.mu.RUnlock()
 }
 
-// Prefetch fetches rows and texts of codes that are expected.
+// Prefetch prefetches the rows and texts of codes.
 func (s *Shard) Prefetch(hashes []coupon.Hash) {
 	for len(hashes) > 0 {
 		n := min(len(hashes), prefetchMax)
@@ -56,7 +51,6 @@ func (s *Shard) prefetchLooks(hashes []coupon.Hash) {
 	}
 }
 
-// codePlace is where a code is.
 type codePlace struct {
 	slot    uint16
 	ordinal uint32
@@ -80,7 +74,7 @@ func (s *Shard) prefetchTexts(codes []codePlace) {
 	}
 }
 
-// prefetchCommands prepares apply for redemptions, of which there are many in an entry.
+// prefetchCommands prefetches the rows that the redemptions in cmds will use.
 func (s *Shard) prefetchCommands(cmds [][]byte) {
 	for _, cmd := range cmds {
 		if slot, _, ok := placeOfRedeem(cmd); ok {
@@ -210,8 +204,7 @@ func (r *rows) fetchEnd(a *arena.Arena, rowBytes, depth int) {
 	}
 }
 
-// prefetchImport prepares importOne for some codes: it will look at where their index
-// entries, rows and texts go.
+// prefetchImport prefetches the memory that importOne will write.
 func (s *Shard) prefetchImport(codes []NewCode) {
 	for i := range codes {
 		t := &s.slots[codes[i].Hash.Slot()]
@@ -231,7 +224,7 @@ func (s *Shard) prefetchImport(codes []NewCode) {
 	}
 }
 
-// placeOfRedeem reads which code a redemption is about, without a look at the rest.
+// placeOfRedeem extracts the code's location from a Redeem without decoding it.
 func placeOfRedeem(cmd []byte) (slot uint16, ordinal uint32, ok bool) {
 	if len(cmd) < HeaderBytes+5 || cmd[1] != CommandVersion || Kind(binary.LittleEndian.Uint16(cmd[2:])) != KindRedeem {
 		return 0, 0, false
@@ -240,7 +233,7 @@ func placeOfRedeem(cmd []byte) (slot uint16, ordinal uint32, ok bool) {
 	return slot, binary.LittleEndian.Uint32(cmd[HeaderBytes+1:]), slot < coupon.Slots
 }
 
-// fetch asks for where an entry of h would be.
+// fetch prefetches the home position of h.
 func (x *index) fetch(a *arena.Arena, h uint64) {
 	if len(x.dir) == 0 {
 		return
@@ -251,7 +244,6 @@ func (x *index) fetch(a *arena.Arena, h uint64) {
 	}
 }
 
-// fetch asks for the string at an offset.
 func (t *texts) fetch(a *arena.Arena, off uint32) {
 	arena.Fetch(&a.At(t.chunks[off/textChunkBytes], textChunkBytes)[off%textChunkBytes])
 }

@@ -6,49 +6,47 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Readers run beside Apply and see what was applied, never a command half-way:
-// a code and everything decided about it lie under one stripe. Whether an answer
-// may be given from here is for the engine to find out, by a read index (P1).
+// Readers run concurrently with Apply and never see a partial command, since one stripe guards all
+// state of a code. The engine ensures freshness with a read index (P1).
 
-// Query asks for a code by its text, or by its place when ByPlace is set.
+// Query selects a code by text, or by slot and ordinal if ByPlace is set.
 type Query struct {
 	Project uint32
 	Rules   coupon.CodeRules
-	Hash    coupon.Hash // of Folded; its slot is where to look
+	Hash    coupon.Hash // of Folded
 	Folded  []byte
 
 	ByPlace bool
 	Slot    uint16
 	Ordinal uint32
 
-	// Customer is whose uses to count; zero for nobody.
+	// Customer selects the per-customer counts; zero for none.
 	Customer coupon.ID
-	// Guests are other customers who count as this one: a change that merges them is on
-	// its way, or would be if somebody redeemed.
+	// Guests are counted as Customer, because a merge is pending or would follow a redemption.
 	Guests []coupon.ID
-	// Session is whose reservation does not count; zero for none.
+	// Session is the reservation to exclude; zero for none.
 	Session coupon.Hash
-	// Kind and Key ask for the receipt of an earlier command on the code.
+	// Kind and Key select the receipt of an earlier command on the code.
 	Kind Kind
 	Key  coupon.Hash
-	// Order asks for the redemption that stands for this order of the shop, if the key has
-	// no receipt; see apply_redeem_once.go. Empty: for none.
+	// Order, if set, selects the active redemption for this order source ID when Key has no
+	// receipt.
 	Order []byte
-	// Codes leaves cards out of what Order asks for.
+	// Codes skips the Order lookup for cards.
 	Codes bool
-	// Past has Order also find a redemption of the past that was given back.
+	// Past makes Order also match rolled-back historical redemptions.
 	Past bool
-	// Clock leaves points out that have ended by it, though replicated time has not got there.
+	// Clock excludes points expired at this time, even if replicated time lags.
 	Clock int64
 }
 
-// Look is an answer: the code and the receipt in one state. It owns its memory
-// and can be used again for the next query without allocating.
+// Look is a consistent view of a code and receipt. It owns its memory and can be reused without
+// allocating.
 type Look struct {
 	View    CodeView
 	Now     int64 // replicated time of that state
 	Receipt Record
-	// HasReceipt: an earlier command with the key answered; Receipt says what.
+	// HasReceipt reports whether Receipt is valid.
 	HasReceipt bool
 
 	buf     []byte
@@ -119,7 +117,7 @@ func (s *Shard) find(slot uint16, q *Query, l *Look) (uint32, bool) {
 	return uint32(v), ok
 }
 
-// own replaces the views into the arena by copies.
+// own copies the fields that alias the arena.
 func (l *Look) own() {
 	l.buf = l.buf[:0]
 	v := &l.View
@@ -146,8 +144,8 @@ func (s *Shard) receiptAt(now int64, q *Query, slot uint16, ordinal uint32, row 
 	return s.receiptOfCode(now, q.Kind, slot, ordinal, row, q.Key)
 }
 
-// Place returns where the code with a shard-wide ordinal lives, in order of
-// creation from 0.
+// Place returns the location of the code with a shard-wide ordinal, counted from 0 in creation
+// order.
 func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
@@ -158,9 +156,8 @@ func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
 	return slot, inSlot, true
 }
 
-// EachCode hands out the texts of n codes in order of creation from a shard-wide ordinal on, also of deleted ones. It is
-// Look for who reads millions of codes, and nothing else of them. A text is lent until yield returns, which must not ask
-// the shard. ok is false where there are fewer codes.
+// EachCode yields the texts of n codes in creation order from first, including deleted ones. It
+// returns false if there are fewer. yield must not retain the text or call the shard.
 func (s *Shard) EachCode(first uint32, n int, yield func(code []byte)) (ok bool) {
 	var places [prefetchMax]codePlace
 	for at := 0; at < n; at += prefetchMax {
@@ -191,14 +188,14 @@ func (s *Shard) readPlaces(first uint32, places []codePlace) (ok bool) {
 	return true
 }
 
-// Issued is how many codes were ever created here.
+// Issued returns the number of codes ever created.
 func (s *Shard) Issued() uint32 {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	return s.order.n
 }
 
-// CampaignInfo is a campaign in one shard.
+// CampaignInfo is a campaign with its fence and counters.
 type CampaignInfo struct {
 	Campaign
 	Fence                 uint64
@@ -213,7 +210,7 @@ type CampaignInfo struct {
 	HeldUses, HeldApplied, HeldCredits int64
 }
 
-// Campaign reads a campaign's counters, exact for what was applied here.
+// Campaign returns a campaign's state as applied on this replica.
 func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
@@ -229,15 +226,15 @@ func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
 		n.credits, n.creditsBack, n.creditsIn, n.creditsOut, uses, applied, credits, uses, applied, credits}, true
 }
 
-// Fence is the catalog index below which an evaluation for a project and a
-// campaign (0 for none) is stale here.
+// Fence returns the catalog index below which evaluations for a project and campaign (0 for none)
+// are stale.
 func (s *Shard) Fence(project, campaign uint32) uint64 {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	return s.fenceOf(project, campaign)
 }
 
-// JobInfo is how far a job came in this shard.
+// JobInfo is the progress of a job.
 type JobInfo struct {
 	Chunk           uint32 // highest applied
 	Created, Failed uint64
@@ -254,5 +251,5 @@ func (s *Shard) Job(id uint64) (JobInfo, bool) {
 	return JobInfo{j.chunk, j.created, j.failed}, true
 }
 
-// Now is replicated time: the newest stamp that was applied, unix milliseconds.
+// Now returns replicated time in Unix milliseconds.
 func (s *Shard) Now() int64 { return s.time.Load() }

@@ -2,20 +2,19 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// CustomerView is a customer: the encrypted profile and the key that opens it,
-// both copies.
+// CustomerView is a copy of a customer, including the encrypted profile and its key.
 type CustomerView struct {
 	ID               coupon.ID
 	Created, Updated int64
 	Version          uint32
-	Source           coupon.Hash // zero when the first name is no source id
-	Guest            bool        // there is no source id at all
-	Names            int         // further ones of this id
+	Source           coupon.Hash // zero unless the primary identifier is a source ID
+	Guest            bool        // has no source ID
+	Names            int         // number of additional identifiers
 	Profile          []byte
 	DataKey          [DataKeyBytes]byte
 }
 
-// CustomerBySource returns the id of the customer with a source hash, or another name.
+// CustomerBySource returns the customer with the given identifier hash.
 func (s *Shard) CustomerBySource(source coupon.Hash) (coupon.ID, bool) {
 	p := s.rlock(source.Slot())
 	defer p.mu.RUnlock()
@@ -23,8 +22,8 @@ func (s *Shard) CustomerBySource(source coupon.Hash) (coupon.ID, bool) {
 	return id, id != (coupon.ID{})
 }
 
-// Customer reads a customer of the project who was not forgotten. Of one who was merged
-// into another it reads that one, whose id is in v.
+// Customer reads a customer into v, following merges. It returns false if they are erased or not in
+// the project.
 func (s *Shard) Customer(project uint32, id coupon.ID, v *CustomerView) bool {
 	if id.Slot >= coupon.Slots {
 		return false
@@ -47,8 +46,8 @@ func (s *Shard) Customer(project uint32, id coupon.ID, v *CustomerView) bool {
 	return true
 }
 
-// rlockLead locks the stripe of the id that stays of a customer. Merging that one into
-// another takes the same lock: the id stays the right one for as long as it is held.
+// rlockLead read-locks the stripe of the canonical ID. Merges take the same lock, so the ID remains
+// canonical while it is held.
 func (s *Shard) rlockLead(id coupon.ID) (coupon.ID, *stripe) {
 	for {
 		id = s.lead(id)
@@ -60,9 +59,8 @@ func (s *Shard) rlockLead(id coupon.ID) (coupon.ID, *stripe) {
 	}
 }
 
-// CustomerReceipt reads what a command of a kind with the key did to a customer
-// of the slot: KindCustomer or KindForget. It is there for as long as the key is
-// remembered, also when the customer is not any more.
+// CustomerReceipt reads the receipt of a KindCustomer or KindForget command. Receipts survive
+// erasure.
 func (s *Shard) CustomerReceipt(slot uint16, kind Kind, key coupon.Hash, rec *Record) bool {
 	if slot >= coupon.Slots {
 		return false
@@ -72,7 +70,7 @@ func (s *Shard) CustomerReceipt(slot uint16, kind Kind, key coupon.Hash, rec *Re
 	return s.receipt(s.time.Load(), kind, slot, 0, key).copyTo(rec)
 }
 
-// CustomerProject returns the project of a customer who was not forgotten.
+// CustomerProject returns the project of a customer, unless they are erased.
 func (s *Shard) CustomerProject(id coupon.ID) (project uint32, ok bool) {
 	if id.Slot >= coupon.Slots {
 		return 0, false
@@ -86,14 +84,14 @@ func (s *Shard) CustomerProject(id coupon.ID) (project uint32, ok bool) {
 	return row.project(), true
 }
 
-// Persons are the ids of a customer; the one that was asked for comes first.
+// Persons returns all merged IDs of a customer, starting with id.
 func (s *Shard) Persons(id coupon.ID) []coupon.ID { return s.persons(id) }
 
-// usesPiece is how many rows of uses a reader looks at while it holds the lock.
+// usesPiece is the number of rows scanned per lock acquisition.
 const usesPiece = 4096
 
-// UsedBy returns which customers used a code that is limited by customer, in the order of their
-// first uses. whole is false where there are more than most. used is how often the code was used.
+// UsedBy returns the users of a code with a per-customer limit, in order of first use. used is the
+// code's total use count. whole is false if the users exceed the given maximum.
 func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, most int) (users []CustomerUses, whole bool) {
 	places := make(map[coupon.ID]int)
 	for from, n := uint32(0), uint32(1); from < n && used > 0; from += usesPiece {

@@ -9,37 +9,37 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// FreeCodes is a search for codes of a campaign that nobody has, in order of creation. Where
-// it stands, all before is taken for good, but for codes that were given back: see Reopened.
+// FreeCodes is a cursor over a campaign's unassigned codes in creation order. Codes behind it may
+// become free again; see Shard.Reopened.
 type FreeCodes struct {
 	Campaign uint32
-	// Shared: codes that stay everybody's, used or not.
+	// Shared includes used and reserved codes, for shared publications.
 	Shared bool
-	// Among says which codes are looked at, by the time of their issue; nil is all.
+	// Among filters by issue time; nil matches all.
 	Among func(issued int64) bool
-	// Special looks for other codes: those that have something of their own, free or not.
+	// Special instead selects codes with an extra block, free or not.
 	Special   bool
-	issue, at uint32 // the next to look at
+	issue, at uint32 // next position
 }
 
-// Span is a time in which codes were issued: after one stamp of the log, and up to another.
+// Span is the interval (After, Until] of issue times.
 type Span struct {
 	After int64 `json:"after"`
 	Until int64 `json:"until"`
 }
 
-// Spans are several of them.
+// Spans is a set of intervals.
 type Spans []Span
 
-// Has reports a stamp in one of the spans.
+// Has reports whether any span contains stamp.
 func (s Spans) Has(stamp int64) bool {
 	return slices.ContainsFunc(s, func(one Span) bool { return one.After < stamp && stamp <= one.Until })
 }
 
-// Lacks reports a stamp in none of them.
+// Lacks reports whether no span contains stamp.
 func (s Spans) Lacks(stamp int64) bool { return !s.Has(stamp) }
 
-// String tells spans from others.
+// String returns a string that identifies the spans.
 func (s Spans) String() (text string) {
 	for _, one := range s {
 		text += strconv.FormatInt(one.After, 10) + "-" + strconv.FormatInt(one.Until, 10) + " "
@@ -47,14 +47,14 @@ func (s Spans) String() (text string) {
 	return text
 }
 
-// searchMax bounds the codes and the commands that one call looks at: some milliseconds.
+// searchMax limits one Find to a few milliseconds.
 const searchMax = 1 << 16
 
-// Find appends up to most places to dst. done says that there are no more codes so far; the
-// search may go on when there are. What it finds is a guess: Apply decides.
+// Find appends candidates to dst, up to the given length. done means that the search has reached
+// the newest code; it can resume later. Apply makes the final decision.
 func (f *FreeCodes) Find(s *Shard, dst []CodePlace, most int) (found []CodePlace, done bool) {
 	s.meta.RLock()
-	issues, order := s.issues, s.order // whose rows never change
+	issues, order := s.issues, s.order // rows are immutable
 	s.meta.RUnlock()
 	for looked := 0; f.issue < issues.n; looked++ {
 		if looked == searchMax {
@@ -86,7 +86,7 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, most int) (found []CodePlace
 	return dst, true
 }
 
-// look reads the place where the search stands, and which command issued the code there.
+// look returns the location and issue of the code at the cursor.
 func (f *FreeCodes) look(s *Shard, order *rows) (CodePlace, uint32) {
 	place := s.placeAt(order, f.at)
 	return place, s.issueOf(place)
@@ -103,15 +103,13 @@ func (s *Shard) issueOf(p CodePlace) uint32 {
 	return s.codeRow(p.Slot, p.Ordinal).issue()
 }
 
-// firstOf finds the first code that a command issued, or one after it: commands and codes
-// are in one order.
+// firstOf finds the first code of this or a later issue. Codes are ordered by issue.
 func (s *Shard) firstOf(issue uint32, order *rows, from uint32) uint32 {
 	return from + uint32(sort.Search(int(order.n-from), func(i int) bool {
 		return s.issueOf(s.placeAt(order, from+uint32(i))) >= issue
 	}))
 }
 
-// isSpecial reports a code that may differ from what its campaign says.
 func (s *Shard) isSpecial(p CodePlace) bool {
 	stripe := s.rlock(p.Slot)
 	defer stripe.mu.RUnlock()
@@ -119,8 +117,8 @@ func (s *Shard) isSpecial(p CodePlace) bool {
 	return !row.has(flagDead) && s.extraOf(p.Slot, row) != nil
 }
 
-// IsFree reports a code that can become a customer's: active, nobody's, and untouched unless it
-// is to stay everybody's.
+// IsFree reports whether a code can be published: active, without a holder and, unless shared,
+// unused and unreserved.
 func (s *Shard) IsFree(p CodePlace, shared bool) bool {
 	stripe := s.rlock(p.Slot)
 	defer stripe.mu.RUnlock()
@@ -139,8 +137,8 @@ func (s *Shard) IsFree(p CodePlace, shared bool) bool {
 		(extra.mask()&SpecUntil == 0 || s.time.Load() < extra.i64(extraUntil))
 }
 
-// Reopened is the journal sequence of the newest change by which a code of the campaign may
-// have become free that was not. A search from before it may have passed that code.
+// Reopened returns the sequence of the last change that may have freed a code of the campaign.
+// Older searches may have skipped that code.
 func (s *Shard) Reopened(campaign uint32) uint64 {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
@@ -150,7 +148,7 @@ func (s *Shard) Reopened(campaign uint32) uint64 {
 	return 0
 }
 
-// reopen notes that a code may be free again. The stripe is held.
+// reopen records that a code may be free again. The stripe must be held.
 func (s *Shard) reopen(campaign uint32, rec *Record) {
 	if c := s.campaignOf(campaign); c != nil {
 		s.meta.Lock()
@@ -159,8 +157,7 @@ func (s *Shard) reopen(campaign uint32, rec *Record) {
 	}
 }
 
-// PublicationNamed reads the publication that a caller's name leads to, if its code is still
-// there.
+// PublicationNamed returns the publication with a source hash, if its code still exists.
 func (s *Shard) PublicationNamed(name coupon.Hash) (id coupon.ID, ok bool) {
 	stripe := s.rlock(name.Slot())
 	p, ok := s.publication(name)
@@ -176,11 +173,11 @@ func (s *Shard) PublicationNamed(name coupon.Hash) (id coupon.ID, ok bool) {
 	return p.id, there
 }
 
-// IssuedWithin returns the records that issued codes of some campaigns, 0 for none, from one moment
-// to another.
+// IssuedWithin returns the sequences of the records that issued codes in [from, to] for the
+// selected campaigns. Campaign 0 means standalone.
 func (s *Shard) IssuedWithin(of func(campaign uint32) bool, from, to int64) (seqs []uint64) {
 	s.meta.RLock()
-	issues := s.issues // whose rows never change
+	issues := s.issues // rows are immutable
 	s.meta.RUnlock()
 	at := func(i int) issueRow { return issueRow(issues.at(s.common, uint32(i), issueRowBytes)) }
 	n := int(issues.n)

@@ -2,30 +2,26 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// What an order needs to know before it is proposed: its limits and sessions. The
-// functions that decide are the same as in Apply (ExaminePart).
+// These reads supply the limits and reservations for running ExaminePart before proposing.
 
-// OneState runs look and reports whether everything that it read here was one state: no
-// entry was applied meanwhile. When it was not, its caller looks again, or leaves the
-// decision to the log.
+// OneState runs the function and reports whether no entry was applied meanwhile. If not, the caller
+// should retry or decide through the log.
 func (s *Shard) OneState(look func()) bool {
 	before := s.entries.Load()
 	look()
 	return before%2 == 0 && s.entries.Load() == before
 }
 
-// BetweenEntries runs look while no entry is applied, and has the next one wait for it. It
-// is for who found no one state in a few looks: where entries follow each other without a
-// pause there may be none. look must not wait for anything.
+// BetweenEntries runs the function while blocking Apply. It is the fallback when OneState keeps
+// failing under load. The function must not block.
 func (s *Shard) BetweenEntries(look func()) {
 	s.whole.RLock()
 	defer s.whole.RUnlock()
 	look()
 }
 
-// LookTakes appends a view of each take's meter to dst, for one part of an order: by its
-// campaign, for a customer (zero for nobody), without what a session has reserved itself (zero
-// for none). What other parts of the order take is the caller's to add to Used.
+// LookTakes appends a view of each take's meter to dst, excluding session's own reservation.
+// customer and session may be zero. The caller must add the usage of the order's other parts.
 func (s *Shard) LookTakes(dst []MeterView, campaign uint32, takes []Take, customer coupon.ID, session coupon.Hash) []MeterView {
 	for i := range takes {
 		t := &takes[i]
@@ -62,42 +58,40 @@ func (s *Shard) lookMeter(campaign uint32, t *Take, name, session coupon.Hash) M
 	return v
 }
 
-// Reserved is how much a session has reserved of a limit for one code of an order, -1 for
-// nothing: what Order.Kept lets it take in a period that is over.
+// Reserved returns how much of a limit a session has reserved for p, or -1. See Order.Kept.
 func (s *Shard) Reserved(session coupon.Hash, p *Part, t *Take, customer coupon.ID) int64 {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	return s.reservations.byName[session].reserved(p, t, customer)
 }
 
-// MeterKey tells whether two takes of one order count on the same meter: what one takes,
-// the other finds used.
+// MeterKey returns the resolved meter of t. Takes with equal keys share a counter.
 func (t *Take) MeterKey(campaign uint32, customer coupon.ID) coupon.Hash {
 	return t.meterOf(campaign, customer)
 }
 
-// OpenReservations counts the sessions that a customer has open, without one of them.
+// OpenReservations counts a customer's reservations other than session.
 func (s *Shard) OpenReservations(customer coupon.ID, session coupon.Hash) int64 {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	return s.reservationsOf(customer, s.reservations.byName[session])
 }
 
-// ReservationView is a reservation.
+// ReservationView is a copy of a reservation.
 type ReservationView struct {
 	Until    int64 // replicated time
 	Customer coupon.ID
 	Codes    []ReservationPart
 }
 
-// ReservationPart is one code of a session, by its place.
+// ReservationPart is one code of a reservation.
 type ReservationPart struct {
 	Slot             uint16
 	Ordinal          uint32
-	Applied, Credits int64 // what its use is to take off and to pay
+	Applied, Credits int64 // reserved discount and card payment
 }
 
-// Reservation reads what a session has reserved; false for nothing.
+// Reservation reads a session's reservation and reports whether it exists.
 func (s *Shard) Reservation(name coupon.Hash, v *ReservationView) bool {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
@@ -113,16 +107,15 @@ func (s *Shard) Reservation(name coupon.Hash, v *ReservationView) bool {
 	return true
 }
 
-// Reservations is how many sessions have reserved something.
+// Reservations returns the number of open reservations.
 func (s *Shard) Reservations() int {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	return len(s.reservations.byName)
 }
 
-// NextExpiry is the replicated time at which the next reservation ends, AlwaysUntil when
-// there is none. Where that is past by the clock but not by replicated time, what the
-// reservation stands in the way of has to ask the log (P9).
+// NextExpiry returns the earliest reservation expiration, or AlwaysUntil. If the clock has passed
+// it but replicated time has not, blocked requests must go through the log (P9).
 func (s *Shard) NextExpiry() int64 { return s.nextExpiry.Load() }
 
 // ReservedCode is one code that a session has reserved.
@@ -132,8 +125,8 @@ type ReservedCode struct {
 	Ordinal uint32
 }
 
-// ReservedCodes appends what sessions have reserved of one code, or where ordinal is NoCode of all codes of
-// a campaign.
+// ReservedCodes appends the reservations of one code, or of the whole campaign if ordinal is
+// NoCode.
 func (s *Shard) ReservedCodes(dst []ReservedCode, campaign uint32, slot uint16, ordinal uint32) []ReservedCode {
 	s.meta.RLock()
 	defer s.meta.RUnlock()

@@ -6,11 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Readers of records get copies. They see what is in memory; for what was archived they
-// go to the history.
+// These methods return copies of in-memory records. Archived records are in the history.
 
-// ReversalReceipt returns the rollback of a redemption, or the return of goods, that a key
-// made.
+// ReversalReceipt reads the receipt of a rollback or return.
 func (s *Shard) ReversalReceipt(kind Kind, of coupon.ID, key coupon.Hash, rec *Record) bool {
 	if of.Slot >= coupon.Slots || key.IsZero() {
 		return false
@@ -20,8 +18,7 @@ func (s *Shard) ReversalReceipt(kind Kind, of coupon.ID, key coupon.Hash, rec *R
 	return s.receipt(s.time.Load(), kind, of.Slot, packID(of), key).copyTo(rec)
 }
 
-// Event reads the journal record with a public id; false also for one that was
-// archived.
+// Event reads a record by ID. It returns false if it is missing or archived.
 func (s *Shard) Event(id coupon.ID, rec *Record) bool {
 	if id.Slot >= coupon.Slots {
 		return false
@@ -31,8 +28,8 @@ func (s *Shard) Event(id coupon.ID, rec *Record) bool {
 	return s.event(id).copyTo(rec)
 }
 
-// NewestReversal reads the newest rollback of a redemption, or the newest return of goods
-// that it or an order sold (KindReturn); false also when it was archived.
+// NewestReversal reads the newest rollback or return of a redemption or order. It returns false if
+// there is none in memory.
 func (s *Shard) NewestReversal(kind Kind, of coupon.ID, rec *Record) bool {
 	if of.Slot >= coupon.Slots {
 		return false
@@ -42,11 +39,10 @@ func (s *Shard) NewestReversal(kind Kind, of coupon.ID, rec *Record) bool {
 	return s.newestReversal(kind, of).copyTo(rec)
 }
 
-// LastSeq is the sequence of the newest journal record.
+// LastSeq returns the sequence of the newest record.
 func (s *Shard) LastSeq() uint64 { return s.journal.last() }
 
-// Record reads the journal record with a sequence; false also for one that was
-// archived.
+// Record reads a record by sequence. It returns false if it is missing or archived.
 func (s *Shard) Record(seq uint64, rec *Record) bool {
 	j := &s.journal
 	j.mu.RLock()
@@ -57,8 +53,7 @@ func (s *Shard) Record(seq uint64, rec *Record) bool {
 	return j.at(seq).copyTo(rec)
 }
 
-// copyTo decodes a record for a reader who keeps it: what it holds is its own, since
-// the journal's memory is given back one day. False when there is none.
+// copyTo decodes f into rec without aliasing the journal. It returns false if f is nil.
 func (f front) copyTo(rec *Record) bool {
 	if f == nil || DecodeRecord(f, rec) != nil {
 		return false

@@ -7,10 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Record is one journal record. Every change leaves one, and it is everything
-// at once: the value of the receipt, the redemption that a GET shows, the entry
-// of the ledger and the event that consumers read. What it does not hold cannot
-// be in an answer later. Customers appear by id only.
+// Record is a journal record. It serves as idempotency receipt, redemption, ledger entry and event,
+// so it must hold everything that a later response needs. Customers appear only by ID.
 type Record struct {
 	Kind         Kind
 	Flags        uint16
@@ -23,27 +21,26 @@ type Record struct {
 	CatalogIndex uint64
 	Project      uint32
 	Campaign     uint32 // 0: standalone
-	// Ordinal is the code's place in its slot. In an import record it is the
-	// shard-wide ordinal of the first code issued; Uses counts them. In that of an order
-	// it may be NoCode.
+	// Ordinal is the code's ordinal in its slot, and may be NoCode for an order. For an import it
+	// is the shard-wide ordinal of the first of Uses codes.
 	Ordinal  uint32
 	Customer coupon.ID
 	Actor    uint32
 	Currency uint16
-	// Order, Discount, Applied and Gift are amounts in minor units: of the order,
-	// its order-level discount, all that was taken off, and credits moved.
+	// Order, Discount, Applied and Gift are the order amount, order-level discount, total discount
+	// and credits moved, in minor units.
 	Order, Discount, Applied, Gift int64
 	Uses                           int64     // of the code, after
 	Balance                        int64     // of the card, after
 	Ref                            coupon.ID // a rollback's redemption
 	Lines                          []int64
-	Details                        []byte // see Details
+	Details                        []byte // see AppendDetail
 }
 
-// Money is what of Gift is money: all of it, or nothing where it is points.
+// Money returns Gift, or 0 if it is in points.
 func (r *Record) Money() int64 { return money(r.Currency, r.Gift) }
 
-// Summed is what an amount of the order, or of its discount, counts in sums.
+// Summed returns amount as counted in totals: 0 for a foreign currency.
 func (r *Record) Summed(amount int64) int64 {
 	if r.Flags&RecordForeign != 0 {
 		return 0
@@ -51,12 +48,12 @@ func (r *Record) Summed(amount int64) int64 {
 	return amount
 }
 
-// SummedOrder is what the order of a redemption counts in sums and budgets: what was bought.
+// SummedOrder returns the order amount for totals and budgets, excluding added free units.
 func (r *Record) SummedOrder() int64 {
 	return r.Summed(r.Order - added(r.Applied-r.Discount, r.Details))
 }
 
-// added reads TagAdded. Only a code that takes something off lines can have it.
+// added reads TagAdded, which only line discounts have.
 func added(offLines int64, details []byte) int64 {
 	if offLines <= 0 {
 		return 0
@@ -65,16 +62,16 @@ func added(offLines int64, details []byte) int64 {
 	return int64(cost)
 }
 
-// PaysWithPoints reports the redemption of a loyalty card whose points took something off the order: Gift has the
-// points, Applied the money. It goes back whole or not at all, so the two always belong together.
+// PaysWithPoints reports whether r spent points (Gift) for a discount (Applied). Such a redemption
+// can only be rolled back in full.
 func (r *Record) PaysWithPoints() bool {
 	return r.Kind == KindRedeem && r.Flags&RecordIsGift != 0 && r.Currency == coupon.Points.Numeric() && r.Applied > 0
 }
 
-// IsDiscount reports a redemption that is a discount to its order, and no payment by a card.
+// IsDiscount reports whether r is a discount rather than a card payment.
 func (r *Record) IsDiscount() bool { return r.Flags&RecordIsGift == 0 || r.PaysWithPoints() }
 
-// money leaves points out of a sum of what cards paid.
+// money returns credits, or 0 if they are points.
 func money(currency uint16, credits int64) int64 {
 	if currency == coupon.Points.Numeric() {
 		return 0
@@ -86,21 +83,21 @@ func money(currency uint16, credits int64) int64 {
 const (
 	RecordMinted  uint16 = FlagMinted
 	RecordDerived uint16 = FlagDerived
-	RecordOff     uint16 = 1 << 2 // KindEnable: switched off; with RecordShown: the code was
-	RecordEnd     uint16 = 1 << 3 // a rollback that left nothing; a campaign that ended; pending points that come now
+	RecordOff     uint16 = 1 << 2 // the code is disabled (KindEnable, RecordShown)
+	RecordEnd     uint16 = 1 << 3 // final rollback, ended campaign, or early activation of points
 	RecordIsGift  uint16 = 1 << 4 // the code is a gift card, or a loyalty card: then Currency is coupon.Points
 	RecordCreated uint16 = 1 << 5 // KindCustomer: first seen
-	// RecordChild: one redemption of an order of several, whose record Ref names; or the
-	// rollback of one by a KindOrderRollback or a KindReturn.
+	// RecordChild marks a redemption whose parent is Ref, or a rollback that is part of an order
+	// rollback or return.
 	RecordChild uint16 = 1 << 6
-	RecordTakes uint16 = 1 << 7 // a redemption that took of meters: TagTakes says of which
+	RecordTakes uint16 = 1 << 7 // has TagTakes
 	RecordOrder uint16 = FlagOrder
-	// RecordShown: RecordOff and RecordGone say how the code of a rollback stood.
+	// RecordShown marks a rollback whose RecordOff and RecordGone give the code's status.
 	RecordShown uint16 = FlagShown
 	RecordGone  uint16 = 1 << 13 // the code was deleted
-	// RecordShared: a publication of a code that stays everybody's.
+	// RecordShared marks a publication that set no holder.
 	RecordShared uint16 = 1 << 14
-	// RecordForeign: see FlagForeign and Summed.
+	// RecordForeign corresponds to FlagForeign; see Record.Summed.
 	RecordForeign uint16 = FlagForeign
 )
 
@@ -140,8 +137,7 @@ func appendRecord(dst []byte, r *Record) []byte {
 	return dst
 }
 
-// DecodeRecord reads one encoded record. Details aliases b; Lines reuses what the
-// caller left there.
+// DecodeRecord decodes b into r. Details aliases b, and the memory of r.Lines is reused.
 func DecodeRecord(b []byte, r *Record) error {
 	if len(b) < recordFront || int(binary.LittleEndian.Uint32(b)) != len(b) || b[4] != recordVersion {
 		return fmt.Errorf("journal record of %d bytes: %w", len(b), ErrFormat)
@@ -179,7 +175,7 @@ func (c *cursor) uvarint32() uint32 {
 	return uint32(v)
 }
 
-// front is the fixed part of an encoded record.
+// front reads fields of a record without decoding all of it.
 type front []byte
 
 func (f front) kind() Kind       { return Kind(f[5]) }
@@ -192,10 +188,9 @@ func (f front) fingerprint() (v uint8, fp uint64) {
 	return f[48], binary.LittleEndian.Uint64(f[49:])
 }
 
-// anchor names what a record's key belongs to: the redemption of a rollback, the order
-// that was returned or whose goods were, else the code. The key of a customer's change has its anchor in it, the name
-// that the request gave: the way from that name to the customer ends when the
-// customer is forgotten, and a retry must find its answer nevertheless.
+// anchor returns the scope of the record's key: the target of a reversal, otherwise the code.
+// Customer commands hash their identifier into the key instead, so that retries find the receipt
+// after erasure.
 func (f front) anchor() uint64 {
 	switch f.kind() {
 	case KindCustomer, KindForget:
@@ -214,7 +209,6 @@ func (f front) anchor() uint64 {
 	return c.Uvarint()
 }
 
-// ordinal is the code that a record is about.
 func (f front) ordinal() uint32 {
 	c := newCursor(f[recordFront:])
 	return uint32(c.ordinal())
@@ -227,7 +221,6 @@ func (c *cursor) ordinal() uint64 {
 	return c.Uvarint()
 }
 
-// applied is the record's field of that name.
 func (f front) applied() int64 {
 	c := newCursor(f[recordFront:])
 	for range 8 { // up to the reference
@@ -238,11 +231,12 @@ func (f front) applied() int64 {
 	return c.Varint()
 }
 
-// Tags of the fields in the details of a record. They are in the journal for ever.
+// Tag identifies a field in a record's details. The values are persisted and must not change.
 type Tag uint8
 
 const (
-	// To keep more in a record, add a tag. Whoever writes it calls Core.VersionFor first: since.go. It names other records by id (S17).
+	// Code that writes a new tag must call Core.VersionFor first (see Since) and reference records
+	// by ID (S17).
 
 	TagOrderSource   Tag = 1 // order.source_id
 	TagTracking      Tag = 2 // tracking_id
@@ -251,63 +245,63 @@ const (
 	TagItems         Tag = 5 // order items, canonical JSON
 	TagReason        Tag = 6
 	TagSource        Tag = 7 // source_id of a balance change
-	TagFailedRows    Tag = 8 // of an import chunk: see failedRows
-	TagChanged       Tag = 9 // of an update: masks of what was set and cleared
+	TagFailedRows    Tag = 8 // import: see FailedRow
+	TagChanged       Tag = 9 // update: set and cleared masks
 	TagJob           Tag = 10
 	TagOrderID       Tag = 11
 	TagOrderStatus   Tag = 12
 	TagFreeUnits     Tag = 13 // items added for free, canonical JSON
-	TagMarked        Tag = 14 // of an import chunk: see Marked
-	TagTakes         Tag = 15 // of a redemption: what it took of meters, see taken
-	TagSession       Tag = 16 // of a redemption: the session that it used up, 16 bytes
-	TagChildren      Tag = 17 // of an order and of its return: ids of the records behind it, see Children
-	TagStep          Tag = 18 // of one redemption of an order: what its code did, see promo.AppendStep
-	TagLeftOut       Tag = 19 // of an order that applied a part of its codes: which not, and why
-	TagNamed         Tag = 20 // of an order: the name that its key belongs to, see Order.Name
-	TagOrderCurrency Tag = 21 // of an order on which points were spent, three letters: the record's own is Points
-	TagIssued        Tag = 24 // of an import chunk: see Issued
-	TagMerged        Tag = 25 // of a customer: who was merged into this one, see Merged
-	TagDiscount      Tag = 26 // of a redemption of one code alone: what the code gave, see promo.AppendDiscount
-	TagReturn        Tag = 27 // of goods that came back: everything that did so far, see promo.AppendRefund
-	TagTier          Tag = 32 // of the creation and the redemptions of a promotion tier, which is no voucher: its name
+	TagMarked        Tag = 14 // import: see Marked
+	TagTakes         Tag = 15 // redemption: meters charged
+	TagSession       Tag = 16 // redemption: consumed session, 16 bytes
+	TagChildren      Tag = 17 // order or reversal: see Children
+	TagStep          Tag = 18 // child redemption: see promo.AppendStep
+	TagLeftOut       Tag = 19 // order: skipped codes and reasons
+	TagNamed         Tag = 20 // order: see Order.Name
+	TagOrderCurrency Tag = 21 // points redemption: the order's three-letter currency
+	TagIssued        Tag = 24 // import: see Issued
+	TagMerged        Tag = 25 // customer: see MergedInto
+	TagDiscount      Tag = 26 // single redemption: see promo.AppendDiscount
+	TagReturn        Tag = 27 // return: cumulative returned items, see promo.AppendRefund
+	TagTier          Tag = 32 // creation or redemption: promotion tier name
 	TagChannel       Tag = 33 // of a publication
-	TagPublished     Tag = 34 // of a publication: its codes, see Published
-	TagBefore        Tag = 28 // of a sale: what it counted for until then, see Counted
-	TagOrderName     Tag = 29 // of an order that is known by another name than the shop's number, see OrderName
-	TagEvent         Tag = 30 // of a happening: what it is called
-	TagCard          Tag = 41 // of a happening: the loyalty card that it names, see Card
-	TagReferred      Tag = 39 // of a happening: whose code has brought the customer, see Referred
-	TagReward        Tag = 38 // of a redemption of points: ordinals in the catalog of the reward's assignment, and of the campaign whose code it gives; 0 for none
-	TagLots          Tag = 40 // of a record that moved points which end: see EachLot
-	TagEarned        Tag = 37 // of a balance change: which order has earned the points, see Earned
-	TagActor         Tag = 42 // of a balance change that the audit log has: who made it, as catalog.Header.Actor
-	TagTexts         Tag = 43 // metadata that only the customer's key opens; nothing here reads them
-	TagWhole         Tag = 45 // of goods that came back to several requests for an order: their redemptions, see offers.joinSales
-	TagWholeTook     Tag = 52 // beside TagWhole: what each of them took of what the customer has paid, a uvarint each
-	TagPlaces        Tag = 46 // of an order whose cards paid last: its redemptions in the order of answers, a byte each
-	TagPast          Tag = 50 // of a sale, a redemption or its rollback: it is from before the shop moved here, see IsPast
-	TagReplaced      Tag = 47 // of a rollback: the order redeemed anew, see Replaced
-	TagGoesOn        Tag = 48 // of a redemption: whose place it took then, see GoesOnFrom
-	TagDue           Tag = 49 // of an order that redeemed anew: what the customer and her cards have to pay, and what rollbacks had given back of it, three varints
-	TagTakenBefore   Tag = 44 // of a redemption on an order: what earlier requests had taken off it, a uvarint
-	TagMessage       Tag = 53 // of a message that was refused: the id that its sender gave it
-	TagCommand       Tag = 54 // and what it asked for
-	TagOtherCard     Tag = 60 // of a balance change: the place of the card that it came from or went to, see IsTransfer
-	TagFormer        Tag = 51 // of what a list brought back after a restore, and of its rollbacks: the ids from before, see Former
-	TagCards         Tag = 55 // of a sale: the gift cards that the order has sold, see SoldCard
-	TagAdded         Tag = 63 // of a redemption of one code alone: what the free units cost that it has put into the order, a uvarint
-	TagDeed          Tag = 56 // of a message that the server gave itself: what it has done, see Deed
-	TagCardsBack     Tag = 64 // of a return: the sold gift cards that end by it, see CardsBack
-	TagCameBack      Tag = 65 // of a sale: the numbers of its cards that returns have ended, a byte each
-	TagSpot          Tag = 70 // of what was redeemed, given back or sold in a branch: see Spot
-	TagCause         Tag = 75 // of a balance change: why the money has moved, see Cause
+	TagPublished     Tag = 34 // publication: see Published
+	TagBefore        Tag = 28 // sale: previous Counted
+	TagOrderName     Tag = 29 // order: name other than the source ID, see OrderName
+	TagEvent         Tag = 30 // custom event: name
+	TagCard          Tag = 41 // custom event: loyalty card, see Card
+	TagReferred      Tag = 39 // custom event: see Referred
+	TagReward        Tag = 38 // points redemption: ordinals of the reward assignment and its campaign (0 for none)
+	TagLots          Tag = 40 // expiring points moved, see EachLot
+	TagEarned        Tag = 37 // balance change: see Earned
+	TagActor         Tag = 42 // audited balance change: catalog.Header.Actor
+	TagTexts         Tag = 43 // metadata encrypted with the customer's key
+	TagWhole         Tag = 45 // return spanning several requests: their redemptions, see offers.joinSales
+	TagWholeTook     Tag = 52 // with TagWhole: each one's share of the customer's payment, as uvarints
+	TagPlaces        Tag = 46 // order whose cards paid last: response order of the redemptions, a byte each
+	TagPast          Tag = 50 // historical sale, redemption or rollback: see IsPast
+	TagReplaced      Tag = 47 // rollback: see Replaced
+	TagGoesOn        Tag = 48 // redemption: see GoesOnFrom
+	TagDue           Tag = 49 // replaced order: amounts due from customer and cards, and amount refunded; three varints
+	TagTakenBefore   Tag = 44 // redemption: deductions by earlier requests on the order, a uvarint
+	TagMessage       Tag = 53 // declined message: the sender's ID for it
+	TagCommand       Tag = 54 // declined message: the requested command
+	TagOtherCard     Tag = 60 // transfer: see OtherCard
+	TagFormer        Tag = 51 // reconciled record or its rollback: see Former
+	TagCards         Tag = 55 // sale: see SoldCard
+	TagAdded         Tag = 63 // single redemption: cost of added free units, a uvarint
+	TagDeed          Tag = 56 // internal message: see Deed
+	TagCardsBack     Tag = 64 // return: see CardsBack
+	TagCameBack      Tag = 65 // sale: indexes of cards revoked by returns, a byte each
+	TagSpot          Tag = 70 // store and register, see Spot
+	TagCause         Tag = 75 // balance change: see Cause
 	TagDebt          Tag = 83 // of a ledger entry of a card with debt, see Debt
 	TagRepays        Tag = 84 // of a transfer of money that repays a debt and replaces no card
 )
 
-// The details are the variable end of a record: fields of one tag byte, a length and
-// that many bytes, in ascending order of tags; at most coupon.TailBytesMax, and
-// longDetailsMax where an order is in it. Long fields are packed, see AppendLong.
+// A record's details are tag-length-value fields in ascending tag order. They are limited to
+// coupon.TailBytesMax, or longDetailsMax if they contain an order. AppendLong compresses long
+// fields.
 
 // AppendDetail appends one field to the details. An empty value is not stored.
 func AppendDetail(dst []byte, tag Tag, v []byte) []byte {
@@ -317,8 +311,8 @@ func AppendDetail(dst []byte, tag Tag, v []byte) []byte {
 	return appendBytes(append(dst, byte(tag)), v)
 }
 
-// DetailOf returns the field with a tag, or nil. The result aliases details, unless the
-// field was packed.
+// DetailOf returns the field with a tag, or nil. The result aliases details unless it was
+// compressed.
 func DetailOf(details []byte, tag Tag) []byte {
 	v, isPacked := findField(details, tag)
 	if isPacked {
@@ -327,7 +321,7 @@ func DetailOf(details []byte, tag Tag) []byte {
 	return v
 }
 
-// HasField reports whether the details have a field, and reads none of it.
+// HasField reports whether details contains tag, without decompressing it.
 func HasField(details []byte, tag Tag) bool {
 	v, _ := findField(details, tag)
 	return v != nil

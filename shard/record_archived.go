@@ -6,15 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// What is asked of archived records: the ways by which the history finds one, and what
-// of it a command brings along.
-
-// archivedBytesMax bounds a record without its lines and what the request put into its
-// details.
+// archivedBytesMax bounds the output of AppendArchived.
 const archivedBytesMax = 256 + TakesMax*takenBytes + coupon.RedeemablesMax*childBytes + lotsBytesMax
 
-// AppendArchived appends the record as a command brings it along: without lines, and of
-// the details only what the shard wrote there to give things back.
+// AppendArchived appends rec for inclusion in a command, without lines and with only the details
+// needed for a rollback.
 func AppendArchived(dst []byte, rec *Record) []byte {
 	short := *rec
 	short.Lines, short.Details = nil, nil
@@ -24,7 +20,7 @@ func AppendArchived(dst []byte, rec *Record) []byte {
 	return appendRecord(dst, &short)
 }
 
-// verifyArchived reports whether what a rollback brings along is about its redemption.
+// verifyArchived checks that the attached records belong to the redemption.
 func (r *Rollback) verifyArchived() error {
 	var rec Record
 	if len(r.Archived) > 0 {
@@ -46,26 +42,24 @@ func (r *Rollback) verifyArchived() error {
 	return nil
 }
 
-// Traces are the ways to a record in the history besides its sequence.
+// Traces holds the keys by which the history indexes a record.
 type Traces struct {
 	Seq   uint64
 	Stamp int64
 	ID    coupon.ID
-	// Receipt places the record under its key, as ReceiptTrace does; Back a rollback
-	// under its redemption, as ReversalTrace does. Zero: not at all.
+	// Receipt is the ReceiptTrace and Back the ReversalTrace. Zero means not indexed.
 	Receipt, Back uint64
 	// Named is the second receipt trace of an order of several codes, or zero.
 	Named uint64
 }
 
-// IsRecord reports whether bytes are as long as they say, so that TracesOf can read
-// them.
+// IsRecord reports whether b is a valid record, as TracesOf requires.
 func IsRecord(b []byte) bool {
 	var rec Record
 	return DecodeRecord(b, &rec) == nil
 }
 
-// TracesOf reads the traces of an encoded record of the journal.
+// TracesOf returns the index keys of an encoded record.
 func TracesOf(encoded []byte) Traces {
 	f := front(encoded)
 	t := Traces{Seq: f.seq(), Stamp: f.stamp(), ID: f.id()}
@@ -81,14 +75,13 @@ func TracesOf(encoded []byte) Traces {
 	return t
 }
 
-// ReceiptTrace is where the records of a key are: never 0. The anchor is the code's
-// ordinal, or the packed id of a rollback's redemption.
+// ReceiptTrace returns the nonzero history index key of a receipt. anchor is the code's ordinal, or
+// the packed ID of a rollback's redemption.
 func ReceiptTrace(kind Kind, slot uint16, anchor uint64, key coupon.Hash) uint64 {
 	return seqHash(receiptHash(key, anchor)^uint64(slot)<<32^uint64(keyKind(kind))<<48) | 1
 }
 
-// ReversalTrace is where the rollbacks of a redemption are, or the returned goods of what was
-// sold (KindReturn): never 0.
+// ReversalTrace returns the nonzero history index key for the rollbacks or returns of a record.
 func ReversalTrace(kind Kind, of coupon.ID) uint64 {
 	if kind == KindReturn {
 		return seqHash(packID(of)^1<<62) | 1

@@ -2,27 +2,28 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// SoldCard is a gift card that an order has sold (TagCards). Each record of the order lists all that it ever sold, so the
-// place of a card in the list is its number for good. Who gets the card is in the line, where it is encrypted.
+// SoldCard is a gift card sold by an order (TagCards). Each record lists all cards the order ever
+// sold, so indexes are stable. The recipient is stored encrypted in the order line.
 type SoldCard struct {
 	Product, Campaign uint32 // ordinals in the catalog
-	// Line is the one of this record that sells it; NoLine when the order has none any more.
+	// Line is the order line in this record, or NoLine.
 	Line   int64
 	Amount int64
-	// At is when it is delivered, 0 at once; Until when it ends, 0 with its campaign.
+	// At is the delivery time, or 0 for immediately. Until is the expiration, or 0 for the
+	// campaign's.
 	At, Until int64
-	// Channel is how it is delivered, in the words of the API.
+	// Channel is the API name of the delivery channel.
 	Channel string
-	// Blank is the card that gets the amount, if it is one of plastic. Else a code is drawn.
+	// Blank is the physical card to load. If it is empty, a code is generated.
 	Blank []CodePlace
-	// Ended: the order is not paid any more, or has no such line.
+	// Ended is set if the order is no longer paid or the line was removed.
 	Ended bool
 }
 
-// NoLine is SoldCard.Line of a line that is gone.
+// NoLine is the SoldCard.Line of a removed line.
 const NoLine = -1
 
-// wordBytesMax bounds the words of the API in a record.
+// wordBytesMax bounds API enum strings in a record.
 const wordBytesMax = 64
 
 func (s *SoldCard) fields(c *coder) {
@@ -47,7 +48,7 @@ func cardFields(c *coder, cards *[]SoldCard) *coder {
 	return c
 }
 
-// AppendCards appends the field to the details of a sale; nothing for no card.
+// AppendCards appends TagCards unless cards is empty.
 func AppendCards(details []byte, cards []SoldCard) []byte {
 	if len(cards) == 0 {
 		return details
@@ -55,7 +56,7 @@ func AppendCards(details []byte, cards []SoldCard) []byte {
 	return AppendDetail(details, TagCards, cardFields(writing(nil), &cards).out)
 }
 
-// Cards reads the field of a sale. A nil record has none.
+// Cards returns the cards of a sale. r may be nil.
 func (r *Record) Cards() (cards []SoldCard, err error) {
 	if r == nil || r.Kind != KindSale || !HasField(r.Details, TagCards) {
 		return nil, nil
@@ -64,7 +65,7 @@ func (r *Record) Cards() (cards []SoldCard, err error) {
 	return cards, err
 }
 
-// CardsBack are the sold gift cards that end by a return: how many, and for how much they were sold.
+// CardsBack is the count and sale amount of the gift cards revoked by a return.
 type CardsBack struct {
 	Count, Amount int64
 	Currency      uint32
@@ -76,7 +77,7 @@ func (b *CardsBack) fields(c *coder) *coder {
 	return c
 }
 
-// AppendCardsBack appends the field to the details of a return; nothing for no card.
+// AppendCardsBack appends TagCardsBack unless the count is zero.
 func AppendCardsBack(details []byte, back CardsBack) []byte {
 	if back.Count == 0 {
 		return details
@@ -84,7 +85,7 @@ func AppendCardsBack(details []byte, back CardsBack) []byte {
 	return AppendDetail(details, TagCardsBack, back.fields(writing(nil)).out)
 }
 
-// CardsBack reads the field of a return.
+// CardsBack returns the TagCardsBack field of a return.
 func (r *Record) CardsBack() (back CardsBack, err error) {
 	if r.Kind == KindReturn && HasField(r.Details, TagCardsBack) {
 		err = back.fields(reading(DetailOf(r.Details, TagCardsBack))).end()

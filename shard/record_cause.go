@@ -6,22 +6,22 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Cause says why the money on a gift card was changed (TagCause). An accountant books each differently.
+// Cause is the accounting reason for a gift card balance change (TagCause).
 type Cause uint8
 
-// Causes. They are in the journal for ever.
+// Causes are persisted and must not change.
 const (
 	CauseUnsaid      Cause = 0
 	CauseSale        Cause = 1 // an order pays for the card
-	CauseSaleEnded   Cause = 2 // it does not any more
+	CauseSaleEnded   Cause = 2 // the sale was reversed
 	CauseGoodwill    Cause = 3
-	CauseReplacement Cause = 4 // it is in no tag: see Transfer
+	CauseReplacement Cause = 4 // derived from a Transfer, never stored
 )
 
-// CauseVersion is the active version of the log since which records may say a cause.
+// CauseVersion is the first log version that supports TagCause.
 const CauseVersion = 3
 
-// AppendCause appends the field. order is zero but for a sale and its end.
+// AppendCause appends TagCause. order is zero except for CauseSale and CauseSaleEnded.
 func AppendCause(details []byte, cause Cause, order coupon.ID) []byte {
 	if cause == CauseUnsaid {
 		return details
@@ -29,7 +29,7 @@ func AppendCause(details []byte, cause Cause, order coupon.ID) []byte {
 	return AppendDetail(details, TagCause, binary.AppendUvarint([]byte{byte(cause)}, packID(order)))
 }
 
-// Cause reads why a balance in money was changed.
+// Cause returns the reason for a monetary balance change.
 func (r *Record) Cause() (cause Cause, order coupon.ID) {
 	if r.Kind != KindBalance || r.Currency == coupon.Points.Numeric() {
 		return CauseUnsaid, order

@@ -2,28 +2,29 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Deed is what the server has done since it was due (TagDeed). It stands in the record of a message that the server
-// gave itself, so it is known for good, and is written in one step with the change that the record refers to (S15).
+// Deed is a completed scheduled action (TagDeed). It is stored in an internal message, so it is
+// permanent and atomic with its change (S15).
 type Deed struct {
-	// Event is its type, and Channel how somebody is told of it, both in the words of the API.
+	// Event and Channel are the API names of the event type and notification channel.
 	Event, Channel string
 	Customer       coupon.ID
 	Campaign       uint32
-	// Code is the one that it is about, unless the change has made that.
+	// Code is the affected code, unless the change created it.
 	Code []CodePlace
-	// Sale is a record of the order that it is about: one that lists the card with the number Card, or else its first.
+	// Sale is an order record that lists the card with index Card, or else the order's first
+	// record.
 	Sale coupon.ID
 	Card int64
-	// Amount is money, points or uses, of Most at most. At is when something ends.
+	// Amount is money, points or uses, out of a maximum of Most. At is an expiration time.
 	Amount, Most, At int64
-	// Text says why something failed, or which limit it is about.
+	// Text is a failure reason or identifies a limit.
 	Text string
 }
 
-// DeedCardSold is the Event of a deed that sells a gift card.
+// DeedCardSold is the Deed.Event for a gift card sale.
 const DeedCardSold = "gift_card.sold"
 
-// DeedTextBytesMax is enough for the text of an error.
+// DeedTextBytesMax bounds Deed.Text.
 const DeedTextBytesMax = 500
 
 func (d *Deed) fields(c *coder) *coder {
@@ -38,12 +39,12 @@ func (d *Deed) fields(c *coder) *coder {
 	return c
 }
 
-// AppendDeed appends the field to the answer of a message.
+// AppendDeed appends TagDeed, for use in Message.Answer.
 func AppendDeed(details []byte, d *Deed) []byte {
 	return AppendDetail(details, TagDeed, d.fields(writing(nil)).out)
 }
 
-// Deed reads the field; false for a record that has none.
+// Deed returns the TagDeed field, if present.
 func (r *Record) Deed() (d Deed, ok bool) {
 	b := DetailOf(r.Details, TagDeed)
 	if r.Kind != KindMessage || b == nil {

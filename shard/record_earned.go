@@ -2,18 +2,17 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Earned says why the balance of a card was changed by an order of its holder (TagEarned). The
-// entries of one rule for one order are what the order has earned by it; their sum is from 0 to
-// First.
+// Earned attributes a balance change to an order (TagEarned). The entries for one rule and order
+// sum to between 0 and First.
 type Earned struct {
 	Rule  uint32    // ordinal of the earning rule in the catalog
 	Cause coupon.ID // the record by which the order was paid, cancelled, …
-	// First is what the order earned at first, when it cost Of.
+	// First is the amount originally earned, on an order amount of Of.
 	First, Of int64
-	// Stands is what the order has earned from this entry on. A card that has less than what
-	// goes back loses no more than it has, so the sum of the entries may be more.
+	// Stands is the order's net earnings after this entry. The entries may sum to more, since a
+	// reversal debits at most the balance.
 	Stands int64
-	// ByHand is what somebody had taken off the card already when it was to go back.
+	// ByHand is the amount debited manually before the reversal.
 	ByHand int64
 	// Expired is the part of a reversal that created no debt because the points had expired
 	// unspent, and ExpiredAt is their expiration time. Both need format 4.
@@ -35,7 +34,7 @@ func AppendEarned(details []byte, e *Earned) []byte {
 	return AppendDetail(details, TagEarned, e.fields(writing(nil)).out)
 }
 
-// Earned reads the field; false for a record that has none.
+// Earned returns the TagEarned field, if present.
 func (r *Record) Earned() (e Earned, ok bool) {
 	b := DetailOf(r.Details, TagEarned)
 	if r.Kind != KindBalance && r.Kind != KindPending || b == nil {

@@ -8,18 +8,13 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// What the record of an import chunk says of single codes.
-
-// Marked is one code of an import chunk that was issued with a holder, or switched
-// off: what a reader of the journal has to know of it besides its place.
+// Marked is an imported code that was issued disabled or with a holder.
 type Marked struct {
 	Offset uint32 // from the chunk's first shard-wide ordinal
 	Off    bool
-	Holder coupon.ID // zero: nobody
+	Holder coupon.ID // zero for none
 }
 
-// appendMarked appends a code that has something to say: its offset, whether it is
-// off, and its holder.
 func appendMarked(dst []byte, offset uint32, sp *Spec) []byte {
 	if !sp.has(SpecDisabled) && !sp.has(SpecHolder) {
 		return dst
@@ -45,23 +40,21 @@ func EachMarked(rec *Record, yield func(Marked) error) error {
 	return nil
 }
 
-// Issued is what the gift cards of an import chunk were issued with in one currency,
-// in minor units. The most that a chunk can hold, ImportChunkCodesMax cards of
-// AmountMax, fits.
+// Issued is the total balance that an import chunk issued for one currency and origin, in minor
+// units. A full chunk cannot overflow it.
 type Issued struct {
 	Currency uint16
 	Origin   Origin
 	Amount   int64
 }
 
-// account is the currency and the origin in one number, in which the record has them.
+// account packs currency and origin as stored in the record.
 func (i *Issued) account() int { return int(i.Currency) | int(i.Origin)<<originShift }
 
 // originShift is above every currency.
 const originShift = 12
 
-// noteIssued adds one card to the sums of the chunk, which stay in order of their
-// currencies.
+// noteIssued adds a card to the chunk's sorted totals.
 func (s *Shard) noteIssued(h *Header, campaign uint32, sp *Spec) {
 	gift, currency, ok := s.worth(campaign, sp)
 	if !ok || h.Flags&FlagIssued == 0 {
@@ -86,9 +79,8 @@ func appendIssued(dst []byte, sums []Issued) []byte {
 	return dst
 }
 
-// EachIssued calls yield for every origin and currency of an import record's gift cards, in
-// ascending order, until it returns an error. There is none in a chunk without gift
-// cards, and in one from before its record said so (FlagIssued).
+// EachIssued yields an import record's totals by ascending origin and currency, stopping at the
+// first error. Records written without FlagIssued have none.
 func EachIssued(rec *Record, yield func(Issued) error) error {
 	c := newCursor(DetailOf(rec.Details, TagIssued))
 	for c.Len() > 0 {
@@ -104,16 +96,15 @@ func EachIssued(rec *Record, yield func(Issued) error) error {
 	return nil
 }
 
-// flawless reports that no row of a job's newest chunk failed. Of one that was archived
-// it is not known here.
+// flawless reports whether the job's newest chunk is in memory and had no failures.
 func (s *Shard) flawless(job *jobState) bool {
 	f := s.journal.read(job.last)
 	var rec Record
 	return f != nil && DecodeRecord(f, &rec) == nil && len(DetailOf(rec.Details, TagFailedRows)) == 0
 }
 
-// replayChunk answers a chunk that was applied before. The rows that failed are
-// known for the newest chunk, which is the one a resumed job asks again.
+// replayChunk replies to a duplicate chunk. Failures are available only for the newest chunk, which
+// is the one a resumed job resends.
 func (s *Shard) replayChunk(job *jobState, chunk uint32, r *Reply) error {
 	*r = Reply{Outcome: coupon.OK, Replayed: true, Stamp: s.now}
 	if chunk != job.chunk {
@@ -121,7 +112,7 @@ func (s *Shard) replayChunk(job *jobState, chunk uint32, r *Reply) error {
 	}
 	f := s.journal.read(job.last)
 	if r.Seq = job.last; f == nil {
-		return nil // archived: who asks after a day reads the rows in the history
+		return nil // archived; the caller reads the history
 	}
 	var rec Record
 	if err := DecodeRecord(f, &rec); err != nil {
@@ -130,7 +121,7 @@ func (s *Shard) replayChunk(job *jobState, chunk uint32, r *Reply) error {
 	return ReplayChunk(&rec, r)
 }
 
-// ReplayChunk answers a chunk that was applied before with the record that it left.
+// ReplayChunk fills r from the record of an import chunk.
 func ReplayChunk(rec *Record, r *Reply) error {
 	failed, err := decodeFailed(DetailOf(rec.Details, TagFailedRows))
 	if err != nil {

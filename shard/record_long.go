@@ -7,23 +7,21 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// Lines of an order repeat themselves: 500 usual ones are 190 KB of JSON, and a fifth of
-// that as a Snappy block. So a long field of the details is kept as one, under its tag with the
-// highest bit set. Who proposes packs, who reads unpacks, and Apply does neither.
+// Order lines compress well: 500 typical lines are 190 KB of JSON and a fifth of that with Snappy.
+// Proposers compress long fields and readers decompress them; Apply does neither.
 
 // packed marks the tag of a field whose value is a Snappy block.
 const packed Tag = 1 << 7
 
-// packFrom is the length from which on a field is packed. What packing a shorter one would
-// save is not worth its microseconds: most orders have a handful of lines.
+// packFrom is the shortest field worth compressing.
 const packFrom = 1 << 10
 
-// AppendLong is AppendDetail for a field that may be long.
+// AppendLong is like AppendDetail but compresses long values.
 func AppendLong(dst []byte, tag Tag, v []byte) []byte {
 	if len(v) < packFrom {
 		return AppendDetail(dst, tag, v)
 	}
-	// The block is written behind the longest length that it may have, then moved.
+	// Compress past the longest possible length prefix, then move the block down.
 	const room = 1 + binary.MaxVarintLen32
 	dst = slices.Grow(dst, room+s2.MaxEncodedLen(len(v)))
 	block := s2.EncodeSnappy(dst[len(dst)+room:cap(dst)], v)
@@ -33,7 +31,7 @@ func AppendLong(dst []byte, tag Tag, v []byte) []byte {
 	return appendBytes(append(dst, byte(tag|packed)), block)
 }
 
-// WithField returns a copy of details that has one field, as AppendDetail or AppendLong writes it, in place of that with its tag.
+// WithField returns a copy of details in which the encoded field replaces the one with its tag.
 func WithField(details, field []byte) (out []byte) {
 	for c := newCursor(details); c.Len() > 0 && c.err() == nil; {
 		from := len(details) - c.Len()
@@ -47,7 +45,7 @@ func WithField(details, field []byte) (out []byte) {
 	return out
 }
 
-// unpack returns the value of a packed field, or nil where it is none.
+// unpack returns nil for an invalid block.
 func unpack(block []byte) []byte {
 	if n, err := s2.DecodedLen(block); err != nil || n > longDetailsMax {
 		return nil
@@ -59,7 +57,7 @@ func unpack(block []byte) []byte {
 	return v
 }
 
-// AnyField reports whether is says so of a field of details. The value of a packed one is a block.
+// AnyField reports whether any field satisfies is. Compressed values are passed as stored.
 func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bool {
 	for c := newCursor(details); c.Len() > 0; {
 		t := Tag(c.U8())
@@ -74,8 +72,8 @@ func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bo
 	return false
 }
 
-// ChangeDetails copies details, with what change makes of the fields that it is asked about; it returns nil for a field that
-// goes. Details that cannot be read end where that is.
+// ChangeDetails copies details, passing the selected fields through change. A nil result drops the
+// field. Copying stops at malformed data.
 func ChangeDetails(details []byte, asks func(Tag) bool, change func(Tag, []byte) []byte) []byte {
 	out := make([]byte, 0, len(details))
 	for c := newCursor(details); c.Len() > 0; {

@@ -6,11 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// What the shard itself writes into the details of redemptions and orders, to give back
-// later what was taken then.
+// The shard writes these details itself, for use by later rollbacks.
 
-// taken is one meter of which a redemption took, under its final name. How much, the
-// record's own amounts say.
+// taken is a resolved meter that a redemption charged. The amount follows from the record.
 type taken struct {
 	meter   coupon.Hash
 	measure Measure
@@ -29,7 +27,6 @@ func appendTaken(details []byte, all []taken) []byte {
 	return details
 }
 
-// eachTaken calls f for every meter of which a redemption took.
 func eachTaken(rec *Record, f func(taken)) {
 	if rec.Flags&RecordTakes == 0 {
 		return
@@ -39,8 +36,8 @@ func eachTaken(rec *Record, f func(taken)) {
 	}
 }
 
-// EachTake shows what a redemption has taken of each meter, those of its campaign among them. back is the money that was
-// given back of it.
+// EachTake calls see with a redemption's usage of each meter, including campaign counters. back is
+// the amount already refunded.
 func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n int64)) {
 	credits, discount := rec.Gift, rec.Applied
 	if rec.Flags&RecordIsGift != 0 {
@@ -62,14 +59,14 @@ func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n 
 	}
 	eachTaken(rec, func(t taken) { show(t.meter, t.measure) })
 	if rec.IsPast() {
-		return // the campaign's own have nothing of it
+		return // not in the campaign counters
 	}
 	for _, m := range [...]Measure{MeasureUses, MeasureDiscount, MeasureCredits, MeasureOrder} {
 		show(campaignMeter(rec.Campaign, m), m)
 	}
 }
 
-// CountsOrder reports a redemption that counts what its order costs under some limit.
+// CountsOrder reports whether r charged its order amount to any limit.
 func (r *Record) CountsOrder() (counts bool) {
 	eachTaken(r, func(t taken) { counts = counts || t.measure == MeasureOrder || t.measure == measureShared })
 	return counts
@@ -85,8 +82,8 @@ func appendChildren(details []byte, ids []coupon.ID) []byte {
 	return details
 }
 
-// Children appends to dst the redemptions of an order, or the rollbacks of its return,
-// in order of application; none for a record of another kind.
+// Children appends the redemptions of an order, or the rollbacks of a reversal, in order of
+// application.
 func Children(dst []coupon.ID, rec *Record) []coupon.ID {
 	for b := DetailOf(rec.Details, TagChildren); len(b) >= childBytes; b = b[childBytes:] {
 		dst = append(dst, unpackID(binary.LittleEndian.Uint64(b)))
@@ -94,7 +91,6 @@ func Children(dst []coupon.ID, rec *Record) []coupon.ID {
 	return dst
 }
 
-// appendNamed appends the name that the key of an order belongs to, if it has one.
 func appendNamed(details []byte, name uint64) []byte {
 	if name == 0 {
 		return details
@@ -102,10 +98,10 @@ func appendNamed(details []byte, name uint64) []byte {
 	return AppendDetail(details, TagNamed, binary.LittleEndian.AppendUint64(nil, name))
 }
 
-// named is what appendNamed wrote; 0 for none, and for records of other kinds.
+// named returns the record's Order.Name, or 0.
 func (f front) named() uint64 {
 	if f.kind() != KindOrder {
-		return 0 // at once: every redemption asks
+		return 0 // fast path
 	}
 	return f.nameInDetails()
 }

@@ -2,7 +2,7 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Referred says whose code has brought the customer of a happening (TagReferred).
+// Referred identifies the code that referred the customer of a custom event (TagReferred).
 type Referred struct {
 	Campaign uint32 // the referral program
 	Code     CodePlace
@@ -21,12 +21,12 @@ func (p *CodePlace) fields(c *coder) *coder {
 	return c
 }
 
-// AppendReferred appends the field to the details of a happening.
+// AppendReferred appends TagReferred to the details of a custom event.
 func AppendReferred(details []byte, r *Referred) []byte {
 	return AppendDetail(details, TagReferred, r.fields(writing(nil)).out)
 }
 
-// Referred reads the field; false for a record that has none.
+// Referred returns the TagReferred field, if present.
 func (r *Record) Referred() (by Referred, ok bool) {
 	if r.Kind != KindHappening {
 		return by, false
@@ -35,12 +35,12 @@ func (r *Record) Referred() (by Referred, ok bool) {
 	return by, err == nil
 }
 
-// AppendCard says in the details of a happening which loyalty card it is for.
+// AppendCard appends a loyalty card (TagCard) to the details of a custom event.
 func AppendCard(details []byte, card CodePlace) []byte {
 	return AppendDetail(details, TagCard, card.fields(writing(nil)).out)
 }
 
-// Card reads the field; false for a record that has none.
+// Card returns the TagCard field, if present.
 func (r *Record) Card() (card CodePlace, ok bool) {
 	if r.Kind != KindHappening {
 		return card, false

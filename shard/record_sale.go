@@ -7,11 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// The records of one order of the shop have one name: the shop's number of the order, where it
-// has one. It is how a redemption and the order that the shop writes down are the same.
+// An order's name, usually its source ID, links its sale and redemption records.
 
-// OrderID is the record that an order began with, as far as this record knows. The public id of an
-// order is made of it.
+// OrderID returns the earliest record of the order that r references, or r's own ID. The public
+// order ID derives from it.
 func (r *Record) OrderID() coupon.ID {
 	if r.Kind == KindSale && r.Ref != (coupon.ID{}) || r.Kind == KindRedeem && r.Flags&RecordChild != 0 {
 		return r.Ref
@@ -19,7 +18,7 @@ func (r *Record) OrderID() coupon.ID {
 	return r.ID
 }
 
-// OrderName is the name that the records of an order have in common.
+// OrderName returns the name shared by all records of the order.
 func (r *Record) OrderName() []byte {
 	for _, tag := range [...]Tag{TagOrderSource, TagOrderName} {
 		if name := DetailOf(r.Details, tag); len(name) > 0 {
@@ -29,43 +28,41 @@ func (r *Record) OrderName() []byte {
 	return NameOfOrder(r.OrderID())
 }
 
-// NameOfOrder is the name of an order that has no number, after the record that it began with.
+// NameOfOrder returns the name of an order without a source ID, given its first record.
 func NameOfOrder(id coupon.ID) []byte { return nameAfter(orderNameOfRecord, id) }
 
-// A name that is not the shop's begins with a byte that no text of a request has.
+// Synthetic names start with a byte that cannot occur in request strings.
 const (
-	orderNameOfRecord byte = 0xff // the order has no number: the record that it began with
-	orderNameOfBefore byte = 0xfe // what a customer ordered before the shop moved here
+	orderNameOfRecord byte = 0xff // followed by the order's first record
+	orderNameOfBefore byte = 0xfe // followed by the customer, for imported order totals
 )
 
 func nameAfter(kind byte, id coupon.ID) []byte {
 	return binary.BigEndian.AppendUint64([]byte{kind}, packID(id))
 }
 
-// NameOfEarlierOrders is the name (TagOrderName) under which a customer's orders from before the
-// shop moved here are one record.
+// NameOfEarlierOrders returns the TagOrderName of a customer's imported order totals.
 func NameOfEarlierOrders(customer coupon.ID) []byte { return nameAfter(orderNameOfBefore, customer) }
 
-// IsEarlierOrders reports a sale that stands for what a customer ordered before the shop moved
-// here. No list of orders has it.
+// IsEarlierOrders reports whether r holds imported order totals, which order lists omit.
 func (r *Record) IsEarlierOrders() bool {
 	name := DetailOf(r.Details, TagOrderName)
 	return r.Kind == KindSale && len(name) > 0 && name[0] == orderNameOfBefore
 }
 
-// IsPast reports an order or a redemption from before the shop moved here, or what was given back of one. It counts for its
-// customer, and nothing follows from it: it earns nothing, and its events are history.
+// IsPast reports whether r is a historical order or redemption, or a reversal of one. It counts for
+// its customer but earns and triggers nothing.
 func (r *Record) IsPast() bool { return HasField(r.Details, TagPast) }
 
-// undated is the mark of what is from before and does not say when it was.
+// undated is the TagPast value for an unknown date.
 const undated = 1
 
-// AppendPast marks an order or a redemption from before the shop moved here. placed is when that was, 0 where nobody says it.
+// AppendPast marks a record as historical. placed is its original time, or 0 if unknown.
 func AppendPast(details []byte, placed int64) []byte {
 	return AppendDetail(details, TagPast, binary.AppendUvarint(nil, uint64(max(placed, undated))))
 }
 
-// PastSince is when that was; false where nobody has said it.
+// PastSince returns the original time of a historical record, if known.
 func (r *Record) PastSince() (int64, bool) {
 	if !r.IsPast() {
 		return 0, false
@@ -74,16 +71,16 @@ func (r *Record) PastSince() (int64, bool) {
 	return int64(placed), n > 0 && placed > undated
 }
 
-// Counted is what an order counts for, and whose it is.
+// Counted is an order's contribution to its customer's totals.
 type Counted struct {
 	Customer       coupon.ID
 	Orders, Amount int64
-	// Settled: the order was paid or cancelled once. From then on what the shop says of it
-	// counts, and until then what was redeemed on it.
+	// Settled is set once the order has been paid or cancelled. From then on the sale counts
+	// instead of its redemptions.
 	Settled bool
 }
 
-// Counted is what a sale counts for from its record on.
+// Counted returns a sale's contribution as of r.
 func (r *Record) Counted() Counted {
 	c := Counted{Customer: r.Customer}
 	if r.Kind != KindSale {
@@ -103,7 +100,7 @@ func (n *Counted) fields(c *coder) *coder {
 	return c
 }
 
-// AppendBefore appends what the order counted for until now; nothing where it did not exist.
+// AppendBefore appends the order's previous contribution unless it is zero.
 func AppendBefore(details []byte, n Counted) []byte {
 	if n == (Counted{}) {
 		return details
@@ -111,7 +108,7 @@ func AppendBefore(details []byte, n Counted) []byte {
 	return AppendDetail(details, TagBefore, n.fields(writing(nil)).out)
 }
 
-// Before is what a sale counted for until its record.
+// Before returns a sale's contribution before r.
 func (r *Record) Before() (before Counted) {
 	if b := DetailOf(r.Details, TagBefore); r.Kind == KindSale && len(b) > 0 {
 		before.fields(reading(b))
@@ -119,14 +116,14 @@ func (r *Record) Before() (before Counted) {
 	return before
 }
 
-// GivesBack reports an order whose redemptions are to be given back, since it was cancelled.
+// GivesBack reports whether r cancels an order and requests a rollback of its redemptions.
 func (r *Record) GivesBack() bool { return r.Kind == KindSale && r.Balance&2 != 0 }
 
 // recordsOfStep bounds the records that RecordsOf looks at.
 const recordsOfStep = 4096
 
-// RecordsOf appends to dst the records in memory that are of one of the kinds and behind a
-// sequence, and returns up to where it has looked.
+// RecordsOf appends the sequences of in-memory records of the given kinds following after. The scan
+// is bounded and ends at upTo.
 func (s *Shard) RecordsOf(dst []uint64, after uint64, kinds ...Kind) (found []uint64, upTo uint64) {
 	j := &s.journal
 	j.mu.RLock()

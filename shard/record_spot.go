@@ -5,11 +5,10 @@ import (
 	"slices"
 )
 
-// Spot is where something is done: the ordinals of a branch and of a till in the catalog. The shard only keeps it. The
-// zero value is nowhere, and a server that names a branch has no till.
+// Spot is a location: the catalog ordinals of a store and a register, opaque to the shard. The zero
+// value is no location. Till is 0 if the caller specified only a store.
 type Spot struct{ Branch, Till uint32 }
 
-// spotBytes is what a spot takes in a header and in a record.
 const spotBytes = 8
 
 func (p Spot) appendTo(dst []byte) []byte {
@@ -20,12 +19,12 @@ func spotAt(b []byte) Spot {
 	return Spot{binary.LittleEndian.Uint32(b), binary.LittleEndian.Uint32(b[4:])}
 }
 
-// KeepsSpot reports the kinds of records that say where they were made: what is redeemed, given back and sold.
+// KeepsSpot reports whether records of kind k store their location.
 func (k Kind) KeepsSpot() bool {
 	return k == KindRedeem || k == KindOrder || k == KindRollback || k == KindOrderRollback || k == KindReturn || k == KindSale
 }
 
-// Spot is where the record was made.
+// Spot returns the location where r originated.
 func (r *Record) Spot() Spot {
 	if b := DetailOf(r.Details, TagSpot); len(b) == spotBytes {
 		return spotAt(b)
@@ -33,7 +32,6 @@ func (r *Record) Spot() Spot {
 	return Spot{}
 }
 
-// noteSpot has a record say where its command was given.
 func (r *Record) noteSpot(at Spot) {
 	if r.Kind.KeepsSpot() {
 		r.Details = at.appendTo(append(slices.Clip(r.Details), byte(TagSpot), spotBytes))

@@ -1,14 +1,14 @@
 package shard
 
-// Who may take how much of the memory. Each rule leaves room for what matters more than it: many codes at once for
-// redemptions, and those for switching off, deleting and giving back. All replicas decide alike, by the records
-// and the log's active version alone (P10).
+// The memory budget has priorities. Bulk creation leaves space for redemptions, which leave space
+// for disabling, deleting and rolling back. Decisions depend only on the records and the active log
+// version (P10).
 
-// RoomVersion is the active version of the log since which many codes leave a share to others, and the reserve
-// lies above the budget.
+// RoomVersion is the first log version that limits bulk creation and puts the reserve above the
+// budget.
 const RoomVersion = 3
 
-// BudgetNeeds is the active version of the log that a budget needs.
+// BudgetNeeds returns the log version that a budget requires.
 func BudgetNeeds(budget int64) uint32 {
 	if budget > budgetBytesMaxOnce {
 		return RoomVersion
@@ -16,7 +16,7 @@ func BudgetNeeds(budget int64) uint32 {
 	return 1
 }
 
-// Follow tells the active version of the log, before the entries that it holds for are applied.
+// Follow sets the active log version for subsequent entries.
 func (s *Shard) Follow(version uint32) {
 	s.sharesRoom = version >= RoomVersion
 	s.reservesJournal.Store(version >= journalShareVersion)
@@ -26,8 +26,7 @@ func (s *Shard) Follow(version uint32) {
 // free, so that records can still pass through memory on their way to the history.
 const journalShareVersion, journalShare = 4, 16
 
-// full reports that there is no room for n more bytes of what makes the shard
-// grow: codes, customers, uses.
+// full reports whether n more bytes of codes, customers or uses would not fit.
 func (s *Shard) full(n int) bool { return s.fullForRecords(n) || s.fullForPermanent(n) }
 
 func (s *Shard) fullForPermanent(n int) bool {
@@ -56,11 +55,11 @@ func (s *Shard) fullForRecords(n int) bool {
 	return is
 }
 
-// aside is how much of the records of deletions does not count for redemptions: nobody is refused at the checkout since
-// a list is deleted, also where the memory has room for nothing else.
+// aside returns the bytes of deletion records exempt from the budget, so that a bulk deletion
+// cannot cause declines at checkout.
 func aside(deletions, budget int64) int64 { return min(deletions, budget/deletionsShare) }
 
-// fullForMany is full for many codes at once.
+// fullForMany is Shard.full for bulk creation.
 func (s *Shard) fullForMany(n int) bool {
 	if !s.sharesRoom {
 		return s.full(n)
@@ -70,8 +69,7 @@ func (s *Shard) fullForMany(n int) bool {
 
 func roomForMany(budget int64) int64 { return budget - budget/usesShare }
 
-// spent is full for changes of what is there already. They may use the reserve
-// too: a full shard can still be switched off, cleared and rolled back.
+// spent is Shard.full for changes to existing data, which may use the reserve.
 func (s *Shard) spent(n int) bool {
 	most := s.budget.Load()
 	if s.sharesRoom {
@@ -80,36 +78,35 @@ func (s *Shard) spent(n int) bool {
 	return s.logical+int64(n) > most
 }
 
-// RoomForMany is how many bytes more many codes at once may take.
+// RoomForMany returns the bytes available for bulk creation.
 func (s *Shard) RoomForMany() int64 { return max(0, roomForMany(s.budget.Load())-s.logicalSeen.Load()) }
 
-// IsSpent reports that only the reserve is left, which is not for jobs that change a great many codes.
+// IsSpent reports whether only the reserve is left, which bulk jobs must not use.
 func (s *Shard) IsSpent() bool { return s.logicalSeen.Load()+recordRoom > s.budget.Load() }
 
-// IsFull reports that there is no room for one more use of a code. How much one takes depends on its order, so it goes by
-// the last one that was refused.
+// IsFull reports whether another redemption would not fit, judging its size by the last one
+// declined.
 func (s *Shard) IsFull() bool {
 	budget := s.budget.Load()
 	return s.logicalSeen.Load()-aside(s.deletionsSeen.Load(), budget)+max(recordRoom, s.lacked.Load()) > budget-budget/reserveShare
 }
 
-// IsFullForDeletions reports that a great many deletions have to wait until older records have gone. They take nothing of
-// the share that many new codes leave to redemptions, and go on beside it while they are set aside.
+// IsFullForDeletions reports whether bulk deletions must wait for archiving. They use their own
+// allowance and never the share left for redemptions.
 func (s *Shard) IsFullForDeletions() bool {
 	budget := s.budget.Load()
 	share := budget / deletionsShare
-	most := share - min(recordRoom, share/2) // many are on their way together
+	most := share - min(recordRoom, share/2) // allow for commands in flight
 	return s.RoomForMany() < recordRoom && (s.deletionsSeen.Load() > most || s.logicalSeen.Load() > budget-budget/reserveShare+most)
 }
 
-// ChangeBytes is what the record of a change or a deletion counts at least.
+// ChangeBytes is the minimum budget cost of an update or deletion record.
 const ChangeBytes = eventBytes + recordFront
 
-// What many codes at once take is known before the first of them: a file is read whole, and a pattern
-// has one length. These functions count as Apply does.
+// The following functions predict the cost of bulk creation, using the same accounting as Apply.
 
-// CodeNeed is what the memory grows by for one new code and its place in the record of its chunk, without
-// customers who are new. inCards says that its campaign gives it a balance.
+// CodeNeed returns the cost of a new code and its entry in the chunk record, excluding new
+// customers. inCards means that the campaign gives it a balance.
 func CodeNeed(n *NewCode, inCards bool) int64 {
 	sp, used := n.Spec, int64(0)
 	if inCards {
@@ -129,21 +126,21 @@ func CodeNeed(n *NewCode, inCards bool) int64 {
 }
 
 const (
-	// markedBytes is what the record of a chunk says of a code that is switched off or held, at most: see appendMarked.
+	// markedBytes bounds the output of appendMarked.
 	markedBytes = 2 + 1 + 10
-	// recordRestBytes is what the records of chunks and of new customers say behind their front.
+	// recordRestBytes is the variable part of a chunk or new-customer record.
 	recordRestBytes = 24
-	// ChunkNeed is what a chunk takes beside its codes, and RefusedNeed a code of it that is there already.
+	// ChunkNeed is the overhead of a chunk, and RefusedNeed the cost of a duplicate code in it.
 	ChunkNeed, RefusedNeed = issueRowBytes + eventBytes + recordFront + 2*recordRestBytes, 3
 )
 
-// CustomerNeed is what the memory grows by for a new customer.
+// CustomerNeed returns the cost of a new customer.
 func CustomerNeed(q *Customer) int64 {
 	return int64(customerRowBytes + len(q.Profile) + nameBytes*len(q.Names) + eventBytes + recordFront + recordRestBytes)
 }
 
-// ChunksNeed is what chunks have to find free for codes that take so many bytes in commands: the shard
-// decides by the command, before it looks at the codes. It is above what they take.
+// ChunksNeed returns the free space required to admit chunks whose commands total the given bytes.
+// It overestimates, since admission precedes inspecting the codes.
 func ChunksNeed(codes, commands, users int64) int64 {
 	return commands + codes*(codeBytes+extraFixedBytes) + users*useBytes + recordRoom
 }

@@ -9,25 +9,23 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// Config is what a Shard is made with. Budget must be the same on every replica
-// of a shard, since Apply refuses by it.
+// Config configures a Shard.
 type Config struct {
 	// First and Last are the slots owned, both included, under slot-map Epoch.
 	First, Last uint16
 	Epoch       uint32
-	// BudgetBytes bounds the bytes of live records until a Settings says otherwise; 0 for
-	// DefaultBudgetBytes, and never more than BudgetBytesMax. It decides what is
-	// refused, so it must be the same in every replay: change it by Settings.
+	// BudgetBytes is the initial limit on live records, capped at BudgetBytesMax; 0 means
+	// DefaultBudgetBytes. It must be equal on all replicas and in every replay. Use Settings to
+	// change it.
 	BudgetBytes int64
-	// Filter is told of every code before its creation is answered; may be nil.
+	// BloomFilter, if non-nil, receives every code before its creation is acknowledged.
 	BloomFilter BloomFilter
 	// Deprecated: Use BloomFilter, which takes precedence.
 	Filter BloomFilter
-	// Shards is in how many parts the memory is divided, rounded down to a power of two; 0 for the usual number. It is this
-	// node's own.
+	// Shards is the node-local number of arenas, rounded down to a power of two; 0 selects the
+	// default.
 	Shards int
-	// History is where archived records are on this node; nil only where nothing is
-	// ever archived, and in tests.
+	// History stores archived records. It may be nil only in tests or if nothing is archived.
 	History History
 }
 
@@ -35,45 +33,46 @@ type Config struct {
 // requests in flight.
 const DefaultBudgetBytes = 12 << 30
 
-// Shard is one replicated machine; see the package comment.
+// Shard is a replicated state machine; see the package comment.
 type Shard struct {
 	cfg     Config
-	shards  []*arena.Arena // see table_shards.go
-	common  *arena.Arena   // the first of them, which also has what belongs to no slot
+	shards  []*arena.Arena
+	common  *arena.Arena // the first arena; also holds shard-wide tables
 	slots   [coupon.Slots]slot
 	stripes [stripesCount]stripe
 	journal journal
 	time    atomic.Int64 // = now, for readers
 
-	// Sizes after the last entry, for readers: live blocks of the arena, and what
-	// the fields of the same name below hold.
+	// Sizes as of the last entry, published for readers.
 	used, mapped, logicalSeen, deletionsSeen, extrasSeen, profilesSeen atomic.Int64
-	lacked                                                             atomic.Int64                // bytes for which there was no room last; no replica decides by it
-	nextExpiry                                                         atomic.Int64                // of a reservation
-	nextEnd                                                            atomic.Int64                // of points, see NextEnd
-	newest                                                             [newestPlaces]atomic.Uint64 // see table_newest.go
-	paid                                                               atomic.Pointer[paidTable]   // see table_paid.go
-	written                                                            atomic.Pointer[paidTable]   // the same for order records; Apply does not read it
-	cancelled                                                          cancelledPlaces
-	entries                                                            atomic.Uint64 // begun and ended, counted both: odd within one
-	whole                                                              sync.RWMutex  // held by Apply within an entry, see BetweenEntries
-	budget                                                             atomic.Int64  // bytes; changed by Apply
-	generation                                                         atomic.Uint32 // of the ids that are given out; 16 bits; changed by Apply
+	// size of the last declined allocation; not used by Apply
+	lacked     atomic.Int64
+	nextExpiry atomic.Int64                // of a reservation
+	nextEnd    atomic.Int64                // of points, see NextEnd
+	newest     [newestPlaces]atomic.Uint64 // see table_newest.go
+	paid       atomic.Pointer[paidTable]   // see table_paid.go
+	written    atomic.Pointer[paidTable]   // the same for order records; Apply does not read it
+	cancelled  cancelledPlaces
+	// seqlock counter: odd during an entry
+	entries atomic.Uint64
+	whole   sync.RWMutex // held by Apply within an entry, see BetweenEntries
+	budget  atomic.Int64 // bytes; changed by Apply
+	// of new IDs; 16 bits; changed by Apply
+	generation atomic.Uint32
 
 	// See archive_early.go.
 	early                                   earlyArchive
 	permanentSeen, recordsSeen, unfreedSeen atomic.Int64
 	reservesJournal                         atomic.Bool
 
-	// The fields below are changed by Apply under meta's write lock, and read by
-	// Apply without it. Rows of the four tables never change once Apply is through
-	// with their entry, so a snapshot reads those before the moment of the snapshot without it too.
+	// Apply writes the fields below under meta and reads them without it. Rows of the four tables
+	// are immutable after their entry, so snapshots also read them unlocked.
 	meta         sync.RWMutex
 	reservations reservations
 	issues       rows
-	order        rows // places in order of creation
-	forgotten    rows // who was forgotten and when, in order of time
-	merges       rows // which customers were merged, in order of time
+	order        rows // code locations in creation order
+	forgotten    rows // in time order
+	merges       rows // in time order
 	campaigns    []*campaignState
 	fences       []uint64 // by project ordinal
 	jobs         map[uint64]*jobState
@@ -81,21 +80,21 @@ type Shard struct {
 
 	mergedIDs mergedIDs // made from merges
 
-	// Only Apply's goroutine uses what follows.
+	// The remaining fields belong to the Apply goroutine.
 	now                      int64
-	sharesRoom               bool      // see room.go
+	sharesRoom               bool
 	logical                  int64     // bytes of live records, counted alike on every replica
 	recordBytes              int64     // of these, journal records
 	deletions                int64     // of these, the records of deleted codes
 	extraBytes, profileBytes int64     // of extra blocks, of customers' profiles
 	sweepAt                  [2]uint64 // next journal sequence to consider: day-old, minted
-	meters, metersAdded      int       // in all slots; by the present command
+	meters, metersAdded      int       // total; added by the current command
 	hand                     meterHand
-	namesOf                  index // customer -> places of further names
+	namesOf                  index // customer -> locations of additional identifiers
 	snapshot                 *Snapshot
 	record                   Record
 	header, inner            Header   // inner is that of a command in a message
-	spot                     Spot     // where the command was given that is being decided
+	spot                     Spot     // of the current command
 	keyCheck                 keyCheck // of the current command
 	redeemBody               Redeem
 	customerBody             Customer
@@ -108,7 +107,7 @@ type Shard struct {
 	refund                   refund
 	refunds                  []refund
 	codeView                 CodeView
-	facts                    Facts // of the present part of an order
+	facts                    Facts // of the current part
 	foldScratch              [2][]byte
 	failed                   []FailedRow
 	marked                   []byte
@@ -168,20 +167,20 @@ func (s *Shard) reset() {
 	s.time.Store(0)
 	s.nextEnd.Store(AlwaysUntil)
 	clear(s.newest[:])
-	s.paid.Store(new(paidTable)) // whose pages nobody touches before they are used
+	s.paid.Store(new(paidTable)) // a fresh table leaves unused pages untouched
 	s.written.Store(nil)
 	s.cancelled.reset()
 }
 
-// Close gives the memory back. Nothing may use the shard afterwards.
+// Close frees the shard's memory. The shard must not be used afterward.
 func (s *Shard) Close() { s.closeShards() }
 
-// Apply executes the commands of one committed entry and writes the answers to
-// replies, which is as long as commands, or nil when nobody waits. stamp is the
-// leader's clock in unix milliseconds. One goroutine calls Apply; an error wraps
-// ErrFormat and means that a command could not be understood: the process must
-// stop, and the shard, which may hold half of the entry, must not be used.
-// Nothing of commands is kept.
+// Apply executes the commands of a committed entry, without retaining them. replies must be nil or
+// as long as commands. stamp is the leader's clock in Unix milliseconds. Only one goroutine may
+// call Apply.
+//
+// An error wraps ErrFormat. The entry may then be partly applied, so the shard must not be used and
+// the process must stop.
 func (s *Shard) Apply(stamp int64, commands [][]byte, replies []Reply) error {
 	if stamp > stampMax {
 		return fmt.Errorf("stamp %d: %w", stamp, ErrFormat)
@@ -218,9 +217,8 @@ func (s *Shard) Apply(stamp int64, commands [][]byte, replies []Reply) error {
 	return nil
 }
 
-// TurnBack sets replicated time back, as an operator said, in an entry of its own.
-// Reservations keep what was left of them. What was decided by the wrong time stays, and
-// records that it stamped are older than those after them: see Archive.Witness.
+// TurnBack sets replicated time back, as a separate entry requested by an operator. Reservations
+// keep their remaining duration. Earlier decisions and stamps are unchanged; see Archive.Witness.
 func (s *Shard) TurnBack(to int64) error {
 	if to < 0 {
 		return fmt.Errorf("time %d: %w", to, ErrFormat)
@@ -240,7 +238,6 @@ func (s *Shard) TurnBack(to int64) error {
 	return nil
 }
 
-// publish lets readers see the sizes after an entry.
 func (s *Shard) publish() {
 	used, mapped := s.sizes()
 	s.used.Store(used)
@@ -253,12 +250,11 @@ func (s *Shard) publish() {
 	s.nextExpiry.Store(s.reservations.next())
 }
 
-// grow counts n more bytes of live records. What is counted depends on the
-// records alone, not on how an arena came to hold them, since every replica must
-// refuse the same command (P10).
+// grow adds n bytes to the logical size. That size must not depend on arena layout, so that all
+// replicas decline the same commands (P10).
 func (s *Shard) grow(n int) { s.logical += int64(n) }
 
-// weigh counts a record that comes into memory, or with -1 one that leaves it.
+// weigh accounts for a record entering (1) or leaving (-1) memory.
 func (s *Shard) weigh(f front, times int) {
 	n := times * (len(f) + eventBytes)
 	s.recordBytes += int64(n)

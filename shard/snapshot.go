@@ -8,9 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
 
-// Snapshots. A snapshot begins as a note of how long every table is. Rows behind it are
-// not written; rows before it that change afterwards save their old bytes once,
-// in their stripe's undo. A slot that was written needs no undo any more.
+// Snapshots are copy-on-write. A snapshot captures the length of every table. A row within that
+// length is saved to its stripe's undo map before its first change, until its slot has been
+// written.
 
 type table uint8
 
@@ -19,7 +19,7 @@ const (
 	tableUses
 	tableCustomers
 	tableExtras // named by Ref
-	tableHashes // index hash of a code that made way
+	tableHashes // index hash of a code whose text was reused
 	tableMeters
 	tableNames
 )
@@ -30,7 +30,7 @@ type undoKey struct {
 	row   uint32
 }
 
-// Snapshot is the shard as it was at one moment. WriteTo reads it beside Apply.
+// Snapshot is a point-in-time view of a shard. WriteTo may run concurrently with Apply.
 type Snapshot struct {
 	s        *Shard
 	released atomic.Bool
@@ -45,15 +45,15 @@ type Snapshot struct {
 	archivedChain uint64
 	earlySeq      uint64
 	earlyUntil    int64
-	issues        rows // these four as they were: their rows never change
+	issues        rows // rows of these four tables are immutable
 	order         rows
 	forgotten     rows
 	merges        rows
 	hand          meterHand
-	reservations  []*reservation // which never change
-	cancelled     []uint16       // places, see table_cancelled.go
+	reservations  []*reservation // immutable
+	cancelled     []uint16       // buckets; see table_cancelled.go
 	fences        []uint64
-	campaigns     []*campaignState // as at the moment of the snapshot; their content by campaignUndo
+	campaigns     []*campaignState // live pointers; old values are in campaignUndo
 	jobs          []jobAt
 	lens          [coupon.Slots]slotLens
 
@@ -71,8 +71,8 @@ type jobAt struct {
 	jobState
 }
 
-// Snapshot returns the state of this moment. It runs on the goroutine of Apply and does no I/O; its
-// cost is the copy of 4,096 lengths and of the pointers to campaigns and reservations.
+// Snapshot captures the current state. It runs on the Apply goroutine, does no I/O, and copies only
+// the lengths of 4,096 slots and the campaign and reservation pointers.
 func (s *Shard) Snapshot() (*Snapshot, error) {
 	s.dropSnapshot()
 	invariant.Check(s.snapshot == nil, "S10: two snapshots at once")
@@ -100,10 +100,10 @@ func (s *Shard) Snapshot() (*Snapshot, error) {
 	return f, nil
 }
 
-// Release ends the snapshot. The shard notices at its next command.
+// Release ends the snapshot. The next Apply frees its resources.
 func (f *Snapshot) Release() { f.released.Store(true) }
 
-// dropSnapshot drops what a released snapshot needed.
+// dropSnapshot frees the resources of a released snapshot.
 func (s *Shard) dropSnapshot() {
 	if s.snapshot == nil || !s.snapshot.released.Load() {
 		return
@@ -134,10 +134,10 @@ func (l *slotLens) of(t table) uint32 {
 	case tableNames:
 		return l.names
 	}
-	return 1<<32 - 1 // extra blocks: one that is newer than the moment of the snapshot is saved and never read
+	return 1<<32 - 1 // extra blocks: newer ones are saved too, but never read
 }
 
-// touch saves a row before its first change after the moment of the snapshot. The stripe is held.
+// touch saves a row before its first change under an open snapshot. The stripe must be held.
 func (s *Shard) touch(slot uint16, t table, row uint32, b []byte) {
 	f := s.snapshot
 	if f == nil {
@@ -168,7 +168,7 @@ func (s *Shard) touchHash(slot uint16, ordinal uint32, h coupon.Hash) {
 	}
 }
 
-// touchCampaign is touch for a campaign. meta is held for writing.
+// touchCampaign is Shard.touch for a campaign. meta must be held for writing.
 func (s *Shard) touchCampaign(c *campaignState) {
 	if f := s.snapshot; f != nil {
 		if _, ok := f.campaignUndo[c.Ordinal]; !ok {
@@ -177,13 +177,12 @@ func (s *Shard) touchCampaign(c *campaignState) {
 	}
 }
 
-// allocBlob allocates a block whose size a caller chose: rounded to a few classes, so
-// that blocks which were given back fit the next ones.
+// allocBlob rounds size up to a size class, so that freed blocks can be reused.
 func (s *Shard) allocBlob(slot uint16, size int) arena.Ref {
 	return s.memoryOf(slot).Alloc(arena.SizeClass(size))
 }
 
-// freeLater frees what allocBlob gave, now, or when no snapshot can read it any more.
+// freeLater frees a block from allocBlob once no snapshot can read it.
 func (s *Shard) freeLater(slot uint16, ref arena.Ref, size int) {
 	s.grow(-size)
 	if s.snapshot != nil {

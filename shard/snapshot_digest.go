@@ -2,9 +2,8 @@ package shard
 
 import "github.com/cespare/xxhash/v2"
 
-// Digest is a hash of the whole state. Replicas at one index have one digest
-// (S9), and so has one that was restored on the way. It reads everything: for
-// tests, audits and backups. On the goroutine of Apply.
+// Digest hashes the entire state, for tests, audits and backups. Replicas at the same index have
+// the same digest (S9). It must run on the Apply goroutine.
 func (s *Shard) Digest() (uint64, error) {
 	f, err := s.Snapshot()
 	if err != nil {

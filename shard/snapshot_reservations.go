@@ -6,16 +6,14 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Reservations and meters in a snapshot.
-
-// The switches of a part. That of its reservation stands in each, where older snapshots have a 0.
+// Part flags. The reservation's paying flag is repeated in each part, and is 0 in older snapshots.
 const (
 	reservedByCustomer = 1 << 0
 	reservedPaying     = 1 << 1
 )
 
-// writeReservations writes all reservations in the order in which they end. They never change, so no
-// lock is held.
+// writeReservations writes reservations in expiration order. They are immutable, so it needs no
+// lock.
 func (f *Snapshot) writeReservations(w *snapshotWriter) {
 	slices.SortFunc(f.reservations, compareReservations)
 	w.u32(uint32(len(f.reservations)))
@@ -96,20 +94,20 @@ func (p *reservedPart) countsOrder() bool {
 	return slices.ContainsFunc(p.takes, func(t taken) bool { return t.measure == MeasureOrder || t.measure == measureShared })
 }
 
-// covered reports whether every card has the credits that are reserved of it.
+// covered reports whether every card's balance covers its reservations.
 func (s *Shard) covered() bool {
-	for place, reserved := range s.reservations.credits { // order: all of them must be
+	for place, reserved := range s.reservations.credits { // order: all must pass
 		slot, ordinal := unpackPlace(place)
 		extra := s.extraOf(slot, s.codeRow(slot, ordinal))
-		if extra == nil || extra.i64(extraBalance) < reserved && extra.currency() != coupon.Points.Numeric() { // points end though reserved
+		// reserved points can expire
+		if extra == nil || extra.i64(extraBalance) < reserved && extra.currency() != coupon.Points.Numeric() {
 			return false
 		}
 	}
 	return true
 }
 
-// readMeters reads the rows of a slot, the free ones too: the next meter must get the
-// row that it gets on a machine which was never restored.
+// readMeters also restores free rows, so that later allocations match on all replicas.
 func (s *Shard) readMeters(r *snapshotReader, slot uint16, n, free uint32) {
 	t := &s.slots[slot]
 	used := uint32(0)
@@ -135,7 +133,7 @@ func (s *Shard) readMeters(r *snapshotReader, slot uint16, n, free uint32) {
 	}
 }
 
-// freeMetersAre reports whether the list of free rows has n of them and ends.
+// freeMetersAre reports whether the free list has exactly n valid rows.
 func (s *Shard) freeMetersAre(t *slot, n uint32) bool {
 	at := t.freeMeter
 	for ; at != 0 && n > 0; n-- {

@@ -18,7 +18,7 @@ type snapshotReader struct {
 	err error
 
 	version uint16
-	chain   uint64 // of the journal, as the snapshot says
+	chain   uint64 // expected journal digest
 	codes   uint64 // read so far
 	lastUse uint64 // the newest that a code's row points to
 	// lastCustomer is the newest customer of the slot that is being read.
@@ -73,12 +73,11 @@ func (r *snapshotReader) bytes(limit int) []byte {
 	return r.raw(int(n))
 }
 
-// Restore replaces the state by a snapshot's. The caller has verified its
-// checksums; what is checked here is that it makes sense, so that no later
-// command can fail by it. After an error the shard must not be used.
+// Restore replaces the state with a snapshot. The caller verifies checksums; Restore checks
+// consistency, so that later commands cannot fail. After an error the shard must not be used.
 //
-// It runs on the goroutine of Apply and gives the old memory back: nobody may
-// read beside it, hold a Record that was read before, or write a snapshot.
+// It runs on the Apply goroutine and frees the old memory. There must be no concurrent readers,
+// retained Records or open snapshot.
 func (s *Shard) Restore(in io.Reader) error {
 	s.dropSnapshot()
 	invariant.Check(s.snapshot == nil, "S10: restored while a snapshot is written")

@@ -116,11 +116,11 @@ func (s *Shard) readExtra(r *snapshotReader, slot uint16) uint32 {
 	return uint32(ref)
 }
 
-// worthMax is more than a card ever has. Points that come later may lift one above coupon.AmountMax.
+// worthMax exceeds any real balance. Pending points can raise one above coupon.AmountMax.
 const worthMax = 1 << 62
 
-// sound reports whether an extra block from a snapshot can be read and counted with. What was issued is below zero where a
-// refund of the past has come to a card, and was taken off it.
+// sound validates a block from a snapshot. The issued total can be negative if a historical refund
+// was later debited.
 func (b extraBlock) sound() bool {
 	past, lots, pending := b.past(), b.lots(), b.pendings()
 	size := extraFixedBytes + len(past) + len(b.debtField()) + len(b.pin()) + pending.size() + lots.size()
@@ -165,8 +165,7 @@ func (s *Shard) readCustomer(r *snapshotReader, slot uint16) {
 	}
 }
 
-// readJournal loads the records and, from them, what is derived: receipts that
-// are alive and the newest rollback of each redemption.
+// readJournal loads the records and rebuilds the receipt and rollback indexes.
 func (s *Shard) readJournal(r *snapshotReader) {
 	var rec Record
 	n := r.u64()
@@ -205,8 +204,7 @@ func (s *Shard) readJournal(r *snapshotReader) {
 	}
 }
 
-// belongs reports whether what a record points to was in the snapshot: its event,
-// its code, its customer.
+// belongs reports whether the event, code and customer that rec references exist.
 func (s *Shard) belongs(rec *Record) bool {
 	t := &s.slots[rec.ID.Slot]
 	n := uint32(rec.ID.Seq)
@@ -223,7 +221,7 @@ func (s *Shard) belongs(rec *Record) bool {
 	case KindRedeem, KindCreate, KindEnable, KindUpdate, KindDelete, KindBalance, KindExpire, KindPending:
 		return rec.Ordinal < t.codes.n
 	case KindCustomer, KindForget:
-		if rec.Flags&RecordCreated == 0 { // it may lie where the request's name for the customer does
+		if rec.Flags&RecordCreated == 0 { // the record may be in the slot of another identifier
 			t = &s.slots[rec.Customer.Slot]
 		}
 		return rec.Ordinal < t.customers.n
@@ -245,7 +243,7 @@ func (s *Shard) derive(rec *Record) {
 	case KindRedeem:
 		row := s.codeRow(slot, rec.Ordinal)
 		if !row.has(flagExtra) && row.lastUse() == rec.Seq {
-			return // the row is the way to this receipt
+			return // the row points to this receipt
 		}
 		s.rememberOrder(slot, rec)
 	case KindCreate:

@@ -7,41 +7,37 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// A snapshot is the shard's state in an order that depends on nothing but the
-// state: two machines at one index write the same bytes, whatever their arenas
-// look like. Little-endian:
+// Snapshots are canonical: replicas at the same index write the same bytes. The format is
+// little-endian:
 //
-//	"SHRD" u16 version | meta | issues | order | forgotten | merges | 4,096 slots in order | reservations | cancelled | journal
+//	"SHRD" u16 version | meta | issues | order | erasures | merges | 4,096 slots in order | reservations | cancelled | journal
 //
-// A slot is {slot u16, rows of each table u32 ×4, archived events u32, meters u32, the
-// first free one u32, names u32, rows}, where a code carries its text, 28 bits of its hash (or none,
-// for a dead code that made way) and its extra block. Of events and of the journal it has what
-// is not archived. Indexes, receipts, rollbacks and the sums of what is reserved are rebuilt on
-// load. Version 1 had no meters, holds, merges and names, and version 2 no places of
-// cancelled orders.
+// A slot is {slot u16, row counts u32 ×4, archived events u32, meters u32, first free meter u32,
+// names u32, rows}. A code includes its text, extra block and 28 hash bits (none if its text was
+// reused). Archived events and records are omitted. Indexes, receipts, rollbacks and reservation
+// totals are rebuilt on load. Version 1 lacks meters, reservations, merges and names; version 2
+// lacks cancelled orders.
 const (
 	snapshotMagic   = "SHRD"
 	snapshotVersion = 3
 	// snapshotVersionEarly adds earlyArchive. It is written only after early archiving, so that older
 	// nodes can load snapshots until the upgrade is finalized.
 	snapshotVersionEarly = 4
-	// sliceRows is how many rows are copied under a stripe at a time: some tens
-	// of microseconds, well under the 5 ms that a snapshot may hold Apply up.
-	sliceRows = 512
-	noHash    = 1<<32 - 1
-	// flushBytes is how much is gathered before it is written.
+	// sliceRows is the number of rows copied per lock acquisition: tens of microseconds, well under
+	// the 5 ms that a snapshot may stall Apply.
+	sliceRows  = 512
+	noHash     = 1<<32 - 1
 	flushBytes = 256 << 10
 )
 
 type snapshotWriter struct {
-	w     io.Writer
-	b     []byte
-	n     int64
-	err   error
-	slice uint32 // rows under one lock
-	// hashes has room for those of a slot's codes.
+	w      io.Writer
+	b      []byte
+	n      int64
+	err    error
+	slice  uint32 // rows under one lock
 	hashes []uint32
-	// between, when set, runs where no lock is held: tests change the shard there.
+	// between is a test hook that runs while no lock is held.
 	between func()
 }
 
@@ -53,8 +49,7 @@ func (w *snapshotWriter) i64(v int64)    { w.u64(uint64(v)) }
 func (w *snapshotWriter) raw(b []byte)   { w.b = append(w.b, b...) }
 func (w *snapshotWriter) bytes(b []byte) { w.b = appendBytes(w.b, b) }
 
-// flush writes what was gathered, when there is enough of it or all is asked
-// for. No lock is held here.
+// flush writes the buffer if it is full or all is set. No lock may be held.
 func (w *snapshotWriter) flush(all bool) {
 	if w.between != nil {
 		w.between()
@@ -68,8 +63,8 @@ func (w *snapshotWriter) flush(all bool) {
 	w.b = w.b[:0]
 }
 
-// WriteTo writes the snapshot, once, on any goroutine. It takes the shard's locks in
-// slices and writes while it holds none. An error is the writer's.
+// WriteTo writes the snapshot. It may be called once, on any goroutine, and holds no lock during
+// I/O. Errors come only from out.
 func (f *Snapshot) WriteTo(out io.Writer) (int64, error) {
 	w := &snapshotWriter{w: out, slice: sliceRows}
 	f.write(w)
@@ -148,7 +143,7 @@ func (f *Snapshot) writeCampaign(w *snapshotWriter, c *campaignState) {
 		at = old
 	}
 	referral := at.Referral
-	at.Referral = false // it stands behind the counters
+	at.Referral = false // encoded after the counters
 	w.b = AppendCampaign(w.b, &at.Campaign)
 	w.u64(at.fence)
 	w.i64(at.endedAt)
@@ -164,9 +159,8 @@ func (c *Counters) list() [9]*int64 {
 		&c.credits, &c.creditsBack, &c.creditsIn, &c.creditsOut}
 }
 
-// writeShared writes a shard-wide table whose rows never change, and needs no lock for
-// that: rows that are added meanwhile lie behind those of that moment. Every redemption takes
-// meta, so to hold it here again and again would let each of them wait.
+// writeShared writes an append-only shard-wide table. It needs no lock, and taking meta would stall
+// redemptions.
 func (f *Snapshot) writeShared(w *snapshotWriter, t *rows, size int) {
 	w.u32(t.n)
 	for i := uint32(0); i < t.n; i += rowsPerChunk {
@@ -223,7 +217,7 @@ func (f *Snapshot) slices(w *snapshotWriter, slot uint16, n uint32, row func(i u
 	}
 }
 
-// slotDone lets the slot change freely from here on.
+// slotDone ends copy-on-write for a slot.
 func (f *Snapshot) slotDone(slot uint16) {
 	p := f.s.lock(slot)
 	defer p.mu.Unlock()
@@ -295,7 +289,7 @@ func (f *Snapshot) writeCustomer(w *snapshotWriter, slot uint16, i uint32) {
 	ref, n := row.data()
 	at := len(w.b)
 	w.raw(row)
-	customerRow(w.b[at:]).put32(40, 0) // where the data lies is nobody else's business
+	customerRow(w.b[at:]).put32(40, 0) // arena addresses are node-local
 	if n > 0 {
 		w.raw(s.memoryOf(slot).At(ref, n))
 	}

@@ -2,11 +2,10 @@ package shard
 
 import "math/bits"
 
-// stripeSet names stripes that are to be held together. A command about several slots
-// changes them under all of their locks, so that no reader sees it half-way: whoever
-// has seen one of its codes changed finds the others changed too (P1).
+// stripeSet is a set of stripes locked together, so that a multi-slot command is atomic for readers
+// (P1).
 //
-// Nobody else holds two stripes at once, so the order is free; meta is always taken
+// Only Apply holds more than one stripe, so their order does not matter. meta is always locked
 // after them.
 type stripeSet [stripesCount / 64]uint64
 

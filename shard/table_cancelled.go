@@ -5,10 +5,10 @@ import (
 	"sync/atomic"
 )
 
-// Nothing is redeemed on an order that the shop has cancelled. Which orders are, the views know. So
-// that no other redemption has to ask them, the shard has a bit for each place of table_newest.go
-// that a cancelled order had. It is set for good: the order may be paid after all. Snapshots have the
-// bits, since the order's record moves to the archive after a day.
+// Redemptions on cancelled orders are declined. So that other orders can skip the lookup in the
+// views, a bit marks each bucket of table_newest.go that ever held a cancelled order. Bits are
+// never cleared, even if the order is paid later. Snapshots store them, because the order's record
+// is archived after a day.
 
 type cancelledPlaces struct {
 	some atomic.Bool
@@ -33,7 +33,7 @@ func (c *cancelledPlaces) reset() {
 	}
 }
 
-// list returns the places whose bit is set, in order.
+// list returns the set buckets in order.
 func (c *cancelledPlaces) list() (places []uint16) {
 	if !c.some.Load() {
 		return nil
@@ -53,8 +53,8 @@ func (f *Snapshot) writeCancelled(w *snapshotWriter) {
 	}
 }
 
-// readCancelled reads what versions before the third do not have: from those, only the cancelled
-// orders are known whose records are still in memory.
+// readCancelled reads the section added in version 3. Older snapshots recover only the
+// cancellations still in the journal.
 func (s *Shard) readCancelled(r *snapshotReader) {
 	n, next := r.u32(), uint32(0)
 	for ; n > 0 && r.err == nil; n-- {
@@ -71,12 +71,12 @@ func (s *Shard) readCancelled(r *snapshotReader) {
 // HasCancelled reports whether any order was ever cancelled.
 func (s *Shard) HasCancelled() bool { return s.cancelled.some.Load() }
 
-// MaybeCancelled reports whether an order may have been cancelled, and a record that is at least as
-// new as what the shop said of it last.
+// MaybeCancelled reports whether an order may be cancelled, and returns an upper bound on the
+// sequence of its last update.
 func (s *Shard) MaybeCancelled(project uint32, name []byte) (seq uint64, maybe bool) {
 	place := orderPlace(project, name)
 	return s.newest[place].Load(), s.cancelled.bits[place/32].Load()&(1<<(place%32)) != 0
 }
 
-// IsCancelled reports an order that is over, as the shop says.
+// IsCancelled reports whether r is a cancelled order.
 func (r *Record) IsCancelled() bool { return r.Kind == KindSale && r.Balance&1 != 0 }

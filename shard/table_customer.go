@@ -17,7 +17,7 @@ import (
 //	48 version u32            52 flags u32               56 data key 32 bytes
 //	88 project u32
 //
-// The profile is encrypted with the key; a forgotten customer has neither.
+// The profile is encrypted with the data key. Erasure removes both.
 type customerRow []byte
 
 const (
@@ -25,10 +25,10 @@ const (
 
 	customerMinted    = 1 << 0 // the source hash is not that of a source id
 	customerForgotten = 1 << 1
-	customerMerged    = 1 << 2 // into another, who has the data now: see mergedIDs
-	customerAccount   = 1 << 3 // a source id came later
-	customerEmail     = 1 << 4 // one of the names is an e-mail address
-	customerNames     = 8      // bits from here on: how many further names there are
+	customerMerged    = 1 << 2 // merged into another customer; see mergedIDs
+	customerAccount   = 1 << 3 // a source ID was added later
+	customerEmail     = 1 << 4 // has an email identifier
+	customerNames     = 8      // shift of the count of additional identifiers
 )
 
 func (c customerRow) source() coupon.Hash    { return hashAt(c) }
@@ -55,8 +55,8 @@ func (c customerRow) put64(off int, v uint64) {
 	binary.LittleEndian.PutUint64(c[off:], v)
 }
 
-// customerBySource returns the id of the customer who has a name, the first or another,
-// or zero. For Apply's goroutine, or under the stripe.
+// customerBySource returns the customer with any matching identifier, or zero. It requires the
+// Apply goroutine or the stripe.
 func (s *Shard) customerBySource(source coupon.Hash) coupon.ID {
 	if row, _ := s.findCustomer(source); row != nil {
 		return s.lead(coupon.ID{Slot: source.Slot(), Seq: row.seq()})
@@ -67,7 +67,7 @@ func (s *Shard) customerBySource(source coupon.Hash) coupon.ID {
 	return s.lead(s.named(source))
 }
 
-// findCustomer finds a customer by the first name alone.
+// findCustomer searches primary identifiers only.
 func (s *Shard) findCustomer(source coupon.Hash) (customerRow, uint32) {
 	t := &s.slots[source.Slot()]
 	v, ok := t.customerIndex.find(t.a, source.Lo, func(v uint64) bool {
@@ -80,8 +80,7 @@ func (s *Shard) findCustomer(source coupon.Hash) (customerRow, uint32) {
 	return customerRow(t.customers.at(t.a, uint32(v), customerRowBytes)), uint32(v)
 }
 
-// customerByID returns the row of a customer of the project who was not
-// forgotten, or nil. The row of one who was merged is there, without data.
+// customerByID is customerOf restricted to a project. It does not follow merges.
 func (s *Shard) customerByID(project uint32, id coupon.ID) (customerRow, uint32) {
 	row, ordinal := s.customerOf(id)
 	if row == nil || row.project() != project {
@@ -90,9 +89,8 @@ func (s *Shard) customerByID(project uint32, id coupon.ID) (customerRow, uint32)
 	return row, ordinal
 }
 
-// customerOf returns the row of a customer who was not forgotten, or nil. The record
-// of the creation may be long archived; but customers are in the order of their ids,
-// since both are given out by one sequence.
+// customerOf returns a customer's row, or nil if missing or erased. Rows are sorted by ID, so it
+// does not need the creation record.
 func (s *Shard) customerOf(id coupon.ID) (customerRow, uint32) {
 	if id.Slot >= coupon.Slots {
 		return nil, 0
@@ -138,8 +136,7 @@ func (s *Shard) findUse(slot uint16, code uint32, customer coupon.ID) (useRow, u
 	return useRow(t.uses.at(t.a, uint32(v), useRowBytes)), uint32(v)
 }
 
-// countFor fills in what the customer has to do with the code: how often it was used, and
-// whether it is held under another of the customer's ids.
+// countFor adds the customer's uses to v, and sets Holder to customer if the two are merged.
 func (s *Shard) countFor(v *CodeView, customer coupon.ID) {
 	if customer == (coupon.ID{}) {
 		return
@@ -157,7 +154,6 @@ func (s *Shard) countFor(v *CodeView, customer coupon.ID) {
 	}
 }
 
-// countGuests adds what the guests of a query have to do with the code.
 func (s *Shard) countGuests(v *CodeView, q *Query) {
 	for _, id := range s.Apart(q.Customer, q.Guests) {
 		if s.countFor(v, id); v.Holder == id {
@@ -166,8 +162,7 @@ func (s *Shard) countGuests(v *CodeView, q *Query) {
 	}
 }
 
-// Apart returns the guests whose past does not count as the customer's yet, each once. Who
-// was merged since they were found is counted already.
+// Apart returns the distinct canonical IDs of the guests not yet merged into customer.
 func (s *Shard) Apart(customer coupon.ID, guests []coupon.ID) (apart []coupon.ID) {
 	lead := s.lead(customer)
 	for _, guest := range guests {
@@ -178,7 +173,7 @@ func (s *Shard) Apart(customer coupon.ID, guests []coupon.ID) (apart []coupon.ID
 	return apart
 }
 
-// addUse changes the count of (code, customer) by one. The stripe is held.
+// addUse adjusts the use count of (code, customer). The stripe must be held.
 func (s *Shard) addUse(slot uint16, code uint32, customer coupon.ID, by int) {
 	t := &s.slots[slot]
 	row, ordinal := s.findUse(slot, code, customer)

@@ -9,22 +9,20 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// mergedIDs knows which ids are one customer. Merging moves no counter: what was counted under
-// an id stays there, where a rollback finds it, and whoever asks for a customer's count
-// sums over all ids. So a merge costs the same whatever the two have done before.
+// mergedIDs groups the IDs of merged customers. A merge moves no counters: they stay where
+// rollbacks expect them, and reads sum over all IDs. Its cost is thus independent of past activity.
 //
-// The state is a list of merges in order of time, which only grows. What is here is made
-// from it: a row for each id, in a ring with the others of the same customer.
+// It is derived from the append-only merge list. Each customer's IDs form a ring.
 type mergedIDs struct {
-	count atomic.Uint32 // rows; while there is none nobody takes the lock
-	mu    sync.RWMutex  // taken after every other lock, and guards what follows
+	count atomic.Uint32 // number of rows; readers skip mu while it is 0
+	mu    sync.RWMutex  // locked last; guards the fields below
 	rows  rows          // mergedIDRow
 	index index         // id -> row
 }
 
-// mergedIDRow is one id of a customer who has several, 20 bytes:
+// mergedIDRow is one ID of a merged customer, 20 bytes:
 //
-//	0 id u64   8 the id that stays u64   16 next row of the ring u32
+//	0 id u64   8 canonical id u64   16 next row of the ring u32
 type mergedIDRow []byte
 
 const mergedIDRowBytes = 20
@@ -50,8 +48,7 @@ func (k *mergedIDs) find(a *arena.Arena, id uint64) (uint32, bool) {
 	return uint32(v), ok
 }
 
-// join makes two customers one, whose id is that of into. Each is named by the id that
-// stays of it.
+// join merges two customers, given their canonical IDs.
 func (k *mergedIDs) join(a *arena.Arena, from, into coupon.ID) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -64,7 +61,7 @@ func (k *mergedIDs) join(a *arena.Arena, from, into coupon.ID) {
 		}
 	}
 	one, other := k.at(a, f), k.at(a, i)
-	next := one.next() // exchanging what follows makes one ring of two
+	next := one.next() // swapping successors joins the rings
 	one.setNext(other.next())
 	other.setNext(next)
 	k.count.Store(k.rows.n)
@@ -84,7 +81,7 @@ func (k *mergedIDs) row(a *arena.Arena, id uint64) uint32 {
 	return i
 }
 
-// lead is the id that stays of a customer: the same one for who was never merged.
+// lead returns the surviving ID after all merges.
 func (s *Shard) lead(id coupon.ID) coupon.ID {
 	if s.mergedIDs.count.Load() == 0 {
 		return id
@@ -98,7 +95,7 @@ func (k *mergedIDs) lead(a *arena.Arena, id coupon.ID) coupon.ID {
 	return k.leadOf(a, id)
 }
 
-// leadOf is lead with mu held.
+// leadOf is mergedIDs.lead with mu held.
 func (k *mergedIDs) leadOf(a *arena.Arena, id coupon.ID) coupon.ID {
 	if i, ok := k.find(a, packID(id)); ok {
 		return unpackID(k.at(a, i).lead())
@@ -106,8 +103,8 @@ func (k *mergedIDs) leadOf(a *arena.Arena, id coupon.ID) coupon.ID {
 	return id
 }
 
-// isPerson reports whether two ids are one customer. Both are looked up at one instant:
-// else the two would seem to part while their customer is merged into another.
+// isPerson reports whether two IDs belong to one customer. It resolves both under one lock, so that
+// a concurrent merge cannot separate them.
 func (s *Shard) isPerson(customer, id coupon.ID) bool {
 	k := &s.mergedIDs
 	if customer == id || k.count.Load() == 0 {
@@ -118,11 +115,11 @@ func (s *Shard) isPerson(customer, id coupon.ID) bool {
 	return k.leadOf(s.common, customer) == k.leadOf(s.common, id)
 }
 
-// Lead is the id that stays of a customer who was merged, and any other id itself.
+// Lead returns the canonical ID of a customer, which is id itself unless it was merged.
 func (s *Shard) Lead(id coupon.ID) coupon.ID { return s.lead(id) }
 
-// persons are all ids under which what a customer did was ever counted. It is small
-// enough to be inlined, so that one id takes no memory.
+// persons returns all IDs of a customer. It must stay inlinable, so that the single-ID case does
+// not allocate.
 func (s *Shard) persons(customer coupon.ID) []coupon.ID {
 	if ids := s.mergedIDs.all(s.common, customer); ids != nil {
 		return ids
@@ -150,10 +147,10 @@ func (k *mergedIDs) all(a *arena.Arena, id coupon.ID) (ids []coupon.ID) {
 	}
 }
 
-// mergeRowBytes: the id that was merged and the one that stays.
+// mergeRowBytes holds the merged ID and the surviving ID.
 const mergeRowBytes = 16
 
-// noteMerge adds to the list of merges. Both ids are those that stay of their customers.
+// noteMerge records a merge. Both IDs must be canonical.
 func (s *Shard) noteMerge(from, into coupon.ID) {
 	s.meta.Lock()
 	_, row := s.merges.add(s.common, mergeRowBytes)
@@ -164,7 +161,6 @@ func (s *Shard) noteMerge(from, into coupon.ID) {
 	s.mergedIDs.join(s.common, from, into)
 }
 
-// readMerge takes one merge of a snapshot.
 func (s *Shard) readMerge(r *snapshotReader, row []byte) {
 	from, into := unpackID(binary.LittleEndian.Uint64(row)), unpackID(binary.LittleEndian.Uint64(row[8:]))
 	if from.Slot >= coupon.Slots || into.Slot >= coupon.Slots || from == into || s.lead(from) != from || s.lead(into) != into ||
@@ -176,8 +172,7 @@ func (s *Shard) readMerge(r *snapshotReader, row []byte) {
 	s.mergedIDs.join(s.common, from, into)
 }
 
-// mergesStand reports, of merges from a snapshot, whether each is about two customers who
-// are there, or were forgotten together: who forgets one ends every id of the customer.
+// mergesStand reports whether both customers of every restored merge exist, or both are erased.
 func (s *Shard) mergesStand() bool {
 	for i := range s.merges.n {
 		row := s.merges.at(s.common, i, mergeRowBytes)

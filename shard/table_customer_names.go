@@ -6,29 +6,29 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Names. A customer is found by keyed hashes of what a request says of who somebody is:
-// a source id, an e-mail address, a phone. The first of them places the customer and is
-// in the row; every other is a row of its own, in the slot of its hash. A name leads to
-// one customer, whoever had it first, until that one is forgotten.
+// Customers are found by keyed hashes of their identifiers (names): source ID, email or phone. The
+// primary identifier determines the slot and is stored in the customer row. Each other one has a
+// row in the slot of its hash. An identifier belongs to the first customer to claim it, until
+// erasure.
 
-// Name is a further name of a customer.
+// Name is an additional customer identifier.
 type Name struct {
 	Hash coupon.Hash
 	Kind NameKind
 }
 
-// NameKind is what a name is. The numbers are in the log for ever.
+// NameKind is the type of an identifier. The values are persisted and must not change.
 type NameKind uint8
 
 const (
-	// NamePhone is a phone; and an address, in what was written before NameEmail.
+	// NamePhone is a phone number, or an email address in data that predates NameEmail.
 	NamePhone NameKind = 0
-	// NameSource is a source id. Who has one has an account, and is no guest any more.
+	// NameSource is a source ID. A customer with one is not a guest.
 	NameSource NameKind = 1
 	NameEmail  NameKind = 2
 )
 
-// nameRow is a further name, 24 bytes, all zero once its customer was forgotten:
+// nameRow is an additional identifier, 24 bytes, zeroed on erasure:
 //
 //	0 hash 16 bytes   16 customer id u64
 type nameRow []byte
@@ -43,7 +43,7 @@ func (n nameRow) set(hash coupon.Hash, owner coupon.ID) {
 	binary.LittleEndian.PutUint64(n[16:], packID(owner))
 }
 
-// named returns whose further name a hash is, or zero. For Apply's goroutine, or under
+// named returns the owner of an additional identifier, or zero. It requires the Apply goroutine or
 // the stripe.
 func (s *Shard) named(name coupon.Hash) coupon.ID {
 	t := &s.slots[name.Slot()]
@@ -56,7 +56,7 @@ func (s *Shard) named(name coupon.Hash) coupon.ID {
 	return nameRow(t.names.at(t.a, uint32(v), nameRowBytes)).owner()
 }
 
-// addName gives a name that nobody has to a customer. The stripe is held.
+// addName assigns an unclaimed identifier. The stripe must be held.
 func (s *Shard) addName(name coupon.Hash, owner coupon.ID) {
 	slot := name.Slot()
 	ordinal, b := s.slots[slot].names.add(s.memoryOf(slot), nameRowBytes)
@@ -64,14 +64,14 @@ func (s *Shard) addName(name coupon.Hash, owner coupon.ID) {
 	s.noteName(slot, ordinal, b)
 }
 
-// noteName makes a row found by its hash and by its customer.
 func (s *Shard) noteName(slot uint16, ordinal uint32, row nameRow) {
 	s.slots[slot].nameIndex.add(s.memoryOf(slot), row.hash().Lo, uint64(ordinal))
 	s.namesOf.add(s.common, seqHash(packID(row.owner())), uint64(packPlace(slot, ordinal)))
 	s.grow(nameBytes)
 }
 
-// placesOf appends where the further names of a customer are. For Apply's goroutine.
+// placesOf appends the locations of a customer's additional identifiers. It requires the Apply
+// goroutine.
 func (s *Shard) placesOf(places []uint32, owner coupon.ID) []uint32 {
 	s.namesOf.find(s.common, seqHash(packID(owner)), func(v uint64) bool {
 		slot, ordinal := unpackPlace(uint32(v))
@@ -83,7 +83,7 @@ func (s *Shard) placesOf(places []uint32, owner coupon.ID) []uint32 {
 	return places
 }
 
-// forgetName makes a name nobody's. The stripe is held.
+// forgetName releases an identifier. The stripe must be held.
 func (s *Shard) forgetName(place uint32) {
 	slot, ordinal := unpackPlace(place)
 	t := &s.slots[slot]
@@ -103,7 +103,7 @@ func (s *Shard) readNames(r *snapshotReader, slot uint16, n uint32) {
 		row := nameRow(b)
 		switch {
 		case row.hash().IsZero() && row.owner() == coupon.ID{}:
-			s.grow(nameBytes) // as when it was somebody's
+			s.grow(nameBytes) // erased rows still count
 		case row.hash().Slot() != slot || row.owner().Slot >= coupon.Slots || row.owner().Seq == 0:
 			r.fail("name")
 		default:
@@ -112,14 +112,14 @@ func (s *Shard) readNames(r *snapshotReader, slot uint16, n uint32) {
 	}
 }
 
-// Known is whom a name leads to; a zero ID for nobody.
+// Known is the result of a customer lookup. ID is zero if none was found.
 type Known struct {
 	ID    coupon.ID
 	Guest bool // without a source id
-	Email bool // some e-mail address is a name of theirs
+	Email bool // has an email identifier
 }
 
-// Named finds the customer who has a name.
+// Named looks up a customer by identifier.
 func (s *Shard) Named(name coupon.Hash) Known {
 	id, ok := s.CustomerBySource(name)
 	if !ok {
@@ -128,7 +128,7 @@ func (s *Shard) Named(name coupon.Hash) Known {
 	return s.Known(id)
 }
 
-// Known finds the customer with an id. One who was forgotten is nobody.
+// Known looks up a customer by ID. Erased customers are not found.
 func (s *Shard) Known(id coupon.ID) Known {
 	id, p := s.rlockLead(id)
 	defer p.mu.RUnlock()

@@ -7,23 +7,22 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// extraBlock is what a code needs beyond its row: most single-use codes of a
-// campaign have none. Little-endian:
+// extraBlock holds the fields that do not fit in a code's row. Most single-use codes have none. It
+// is little-endian:
 //
-//	 0 size u32        4 mask u16     6 currency u16   8 limit i64   16 used i64
-//	24 per customer i64              32 balance i64   40 issued i64
-//	48 from i64       56 until i64   64 holder u64    72 updated i64
-//	80 four blob lengths u16: discount, metadata, info, category; then the blobs,
-//	   and the past where the terms have changed: see table_terms.go; the debt, see debt.go; the PIN, see table_pin.go; and the lots, see table_lots.go
+//	 0 size u32   4 mask u16   6 currency u16   8 limit i64   16 used i64
+//	24 per customer i64   32 balance i64   40 issued i64
+//	48 from i64   56 until i64   64 holder u64   72 updated i64
+//	80 four blob lengths u16: discount, metadata, info, category
+//	88 blobs, then optionally terms history, debt, PIN, pending points, lots
 //
-// The mask says which fields the code has of its own; for the others its
-// campaign speaks. The fixed part is changed in place; another length of a blob
-// takes a new block.
+// Fields absent from the mask are inherited from the campaign. The fixed part is updated in place;
+// a size change allocates a new block.
 type extraBlock []byte
 
 const (
 	extraFixedBytes = 88
-	// extraMarks are the bits of the size that say what else a block has.
+	// extraMarks are the bits of the size word that flag optional sections.
 	extraMarks = hasLots | hasPending | hasPIN | hasDebt
 )
 
@@ -57,7 +56,6 @@ func (b extraBlock) blob(i int) []byte {
 	return b[off : off+n : off+n]
 }
 
-// past returns what lies behind the byte fields.
 func (b extraBlock) past() past {
 	if b.mask()&specPast == 0 {
 		return nil
@@ -90,7 +88,6 @@ func (b extraBlock) spec(sp *Spec) {
 	}
 }
 
-// needsExtra reports a new code that says more than its row can.
 func (sp *Spec) needsExtra(used int64) bool {
 	mask := sp.Mask &^ SpecDisabled
 	if !sp.has(SpecGift) {
@@ -99,7 +96,6 @@ func (sp *Spec) needsExtra(used int64) bool {
 	return mask != 0 || used > 1 || !sp.PIN.IsZero()
 }
 
-// extraBytes is how long the block will be.
 func (sp *Spec) extraBytes() int {
 	size := extraFixedBytes + len(sp.past) + sp.pinBytes() + sp.pending.size() + sp.lots.size()
 	if sp.debt > 0 {
@@ -113,8 +109,7 @@ func (sp *Spec) extraBytes() int {
 	return size
 }
 
-// newExtra allocates and fills an extra block. The code's own switch is a flag of its
-// row, so SpecDisabled never enters the mask.
+// newExtra allocates and fills an extra block. SpecDisabled is stored in the row instead.
 func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) arena.Ref {
 	size, marked := sp.extraBytes(), uint32(0)
 	if len(sp.pending) > 0 {
@@ -183,9 +178,8 @@ func (s *Shard) extraOf(slot uint16, row codeRow) extraBlock {
 	return extraBlock(s.memoryOf(slot).At(ref, int(n)))
 }
 
-// ownExtra returns the code's extra block for changing, making one when it has none. A
-// receipt that the row held moves to the receipts, where codes with an extra block keep
-// theirs.
+// ownExtra returns the code's extra block for writing, creating it if needed. A receipt held in the
+// row moves to the receipt index.
 func (s *Shard) ownExtra(slot uint16, ordinal uint32, row codeRow) extraBlock {
 	if extra := s.extraOf(slot, row); extra != nil {
 		s.touchExtra(slot, row.extra(), extra)
@@ -208,7 +202,7 @@ func (s *Shard) ownExtra(slot uint16, ordinal uint32, row codeRow) extraBlock {
 	return s.extraOf(slot, row)
 }
 
-// replaceExtra gives the code an extra block with other byte fields.
+// replaceExtra reallocates the code's extra block from sp.
 func (s *Shard) replaceExtra(slot uint16, ordinal uint32, row codeRow, sp *Spec) {
 	old := s.ownExtra(slot, ordinal, row)
 	oldRef, size := row.extra(), old.size()
@@ -219,7 +213,7 @@ func (s *Shard) replaceExtra(slot uint16, ordinal uint32, row codeRow, sp *Spec)
 	s.freeLater(slot, oldRef, size)
 }
 
-// campaignOf returns the campaign of a issue, nil for a standalone code.
+// campaignOf returns nil for 0 or an unknown ordinal.
 func (s *Shard) campaignOf(ordinal uint32) *campaignState {
 	if ordinal == 0 || int(ordinal) >= len(s.campaigns) {
 		return nil
@@ -227,7 +221,7 @@ func (s *Shard) campaignOf(ordinal uint32) *campaignState {
 	return s.campaigns[ordinal]
 }
 
-// worth is the balance that a new gift card begins with: its own, or its campaign's.
+// worth returns a new card's balance, from sp or its campaign.
 func (s *Shard) worth(campaign uint32, sp *Spec) (gift int64, currency uint16, ok bool) {
 	if sp.has(SpecGift) {
 		return sp.Gift, sp.Currency, true
@@ -238,18 +232,17 @@ func (s *Shard) worth(campaign uint32, sp *Spec) (gift int64, currency uint16, o
 	return 0, 0, false
 }
 
-// CodeView is a code as the shard sees it: its own fields over those of its
-// campaign, with the counters, at one instant.
+// CodeView is a consistent view of a code and its counters, with campaign defaults applied.
 type CodeView struct {
 	Found    bool
 	Slot     uint16
 	Ordinal  uint32
-	ID       coupon.ID // as CodeID has it
+	ID       coupon.ID // see Shard.CodeID
 	Version  uint32
 	Project  uint32
 	Campaign uint32
-	// CampaignCreatedIndex is the catalog index of the campaign's creation: whoever
-	// evaluates waits for it rather than deny that the campaign exists.
+	// CampaignCreatedIndex is the catalog index that created the campaign. Evaluators wait for it
+	// instead of reporting the campaign missing.
 	CampaignCreatedIndex uint64
 	Referral             bool   // everybody but the holder may redeem it
 	Created              int64  // unix milliseconds
@@ -259,50 +252,48 @@ type CodeView struct {
 	Deleted              bool
 	Limit                int64 // Unlimited for none
 	Used                 int64
-	Reserved             int64 // uses reserved by sessions, less the one that was asked for
+	Reserved             int64 // uses reserved by other sessions
 	PerCustomer          int64 // 0 for none
-	CustomerUses         int64 // by the customer who was asked for
+	CustomerUses         int64 // by the queried customer
 	CustomerReserved     int64 // the same, reserved
 	IsGift               bool
 	Balance              int64
-	ReservedBalance      int64 // of it, reserved by sessions, less the one that was asked for
-	OwnReserved          int64 // uses reserved by the session that was asked for: 0 or 1
-	OwnReservedBalance   int64 // of the balance, reserved by it
+	ReservedBalance      int64 // reserved by other sessions
+	OwnReserved          int64 // uses reserved by the queried session: 0 or 1
+	OwnReservedBalance   int64 // reserved by the queried session
 	Issued               int64
 	Currency             uint16
 	From, Until          int64 // the code's own; AlwaysFrom and AlwaysUntil for none
 	Holder               coupon.ID
-	Mask                 SpecMask // which fields are the code's own
+	Mask                 SpecMask // fields that override the campaign
 	// Fence is the catalog index below which an evaluation is stale.
 	Fence uint64
-	// Code as issued, for readers only: the shard does not ask for it, and it lies in a
-	// place of its own. The byte fields alias the arena inside Apply; a reader gets
-	// copies in the buffer that it gave.
+	// Code is the text as issued, set only for readers. The byte fields alias the arena inside
+	// Apply; readers get copies in their Look.
 	Code, Discount, Metadata, Info, Category []byte
-	// Terms is the version of the discount and the limits of the code's own, 0 while they are
-	// those that it was issued with.
+	// Terms is the version of the code's own discount and limits, or 0 if they never changed.
 	Terms uint32
-	// PIN is zero for a code without one. Before PINWait, in replicated time, it takes none.
+	// PIN is zero if the code has none. Attempts are locked out until PINWait, in replicated time.
 	PIN     coupon.PIN
 	PINWait int64
 
-	// Ended is what of the balance and of Issued has ended and is in neither; its record follows.
+	// Ended is the amount that has expired but has no record yet. Balance and Issued exclude it.
 	Ended int64
-	// EndedByClock: some of it has ended by Query.Clock, and not by replicated time.
+	// EndedByClock reports whether some of it expired only according to Query.Clock.
 	EndedByClock bool
-	// Come is what of the balance was pending and has come; its records follow.
+	// Come is the amount of pending points that have activated but have no record yet.
 	Come int64
 	// Debt is repaid from later credits before they can be spent. Balance is zero while it lasts.
 	Debt int64
 
 	past    past // for readers: see At
-	lots    lots // points that end
+	lots    lots
 	pending pendings
-	counted uint64 // the first record of a use that counts for its customer; see counts
+	counted uint64 // first record counted per customer; see CodeView.counts
 }
 
-// InPoints reports a loyalty card. To the shard it is a gift card whose currency is points:
-// what it holds is spent, reserved and given back as money is, and pays for nothing.
+// InPoints reports whether v is a loyalty card. The shard treats it as a gift card denominated in
+// points, which do not count as payment.
 func (v *CodeView) InPoints() bool { return v.IsGift && v.Currency == coupon.Points.Numeric() }
 
 // view fills v for a row of the slot. The stripe is held.

@@ -6,19 +6,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// index maps a 64-bit hash to small numbers: row ordinals or journal
-// sequences. It is a multimap; whoever looks up compares the row itself, since
-// an entry keeps only 28 bits of the hash.
+// index is a multimap from hashes to row ordinals or journal sequences. It stores only 28 hash
+// bits, so callers must verify matches.
 //
-// It is an extendible hash table. A directory of 2^depth pages is addressed by
-// the top bits of the hash; a page is an open-addressing array that grows in
-// steps of a quarter and splits in two when it is full. So no insertion moves
-// more than pageEntriesMax entries, and a page is between two thirds and 85 %
-// full once there is more than one. An entry is 6 or 8 bytes:
+// It uses extendible hashing. The top bits select one of 2^depth directory entries, and the
+// following bits a position in an open-addressing page. Pages grow by a quarter and split when
+// full, so an insertion moves at most pageEntriesMax entries and split pages are 67% to 85% full.
+// An entry is 6 or 8 bytes:
 //
-//	28 bits hash | 20 or 36 bits value + 1        (0 = empty)
-//
-// Positions in a page come from the hash bits below those that chose the page.
+//	28 bits hash | 20 or 36 bits value + 1   (0 = empty)
 type index struct {
 	dir   []page
 	n     uint32
@@ -32,14 +28,13 @@ type index struct {
 type page struct {
 	ref   arena.Ref
 	n     uint32 // entries
-	cap   uint32 // places
-	depth uint8  // leading hash bits that all its entries share
+	cap   uint32
+	depth uint8 // leading hash bits that all its entries share
 }
 
 const (
 	hashBits = 28
-	// pageEntriesMax bounds the work of one insertion: a page of 640 places is
-	// rewritten in a few microseconds.
+	// pageEntriesMax limits the work of one insertion to a few microseconds.
 	pageEntriesMax = 640
 	pageEntriesMin = 4
 	// depthMax bounds the directory: 2^18 pages of 512 entries are 134 million
@@ -90,7 +85,7 @@ func short(h uint64) uint64 { return h >> (64 - hashBits) }
 // pageOf returns the directory position for a 28-bit hash.
 func (x *index) pageOf(s uint64) int { return int(s >> (hashBits - uint64(x.depth))) }
 
-// home is where an entry would like to be in its page.
+// home returns an entry's first probe position.
 func home(s uint64, p *page) int {
 	rest := uint32(s<<(32-hashBits)) << p.depth
 	return int(uint64(rest) * uint64(p.cap) >> 32)
@@ -182,7 +177,7 @@ func (x *index) each(a *arena.Arena, p *page, f func(e uint64)) {
 	}
 }
 
-// move puts the entries of old where to says, and frees old.
+// move rehashes old into the pages chosen by to, and frees it.
 func (x *index) move(a *arena.Arena, old *page, to func(e uint64) *page) {
 	x.each(a, old, func(e uint64) {
 		p := to(e)
@@ -195,8 +190,7 @@ func (x *index) move(a *arena.Arena, old *page, to func(e uint64) *page) {
 	}
 }
 
-// remove takes out one entry (h, v) and reports whether it was there. The run
-// behind it closes up, so that no tombstones gather.
+// remove deletes one entry (h, v), leaving no tombstone, and reports whether it existed.
 func (x *index) remove(a *arena.Arena, h uint64, v uint64) bool {
 	if len(x.dir) == 0 {
 		return false

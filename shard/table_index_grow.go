@@ -5,13 +5,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
 
-// reservedMax bounds what reserve takes on somebody's word. It is the share of a slot
-// when there are a quarter of a billion codes.
+// reservedMax caps preallocation from an unverified count. It is one slot's share of 250 million
+// codes.
 const reservedMax = 1 << 16
 
-// reserve gives an empty index room for n entries, as spacious as if they had come
-// one by one. Hashes spread evenly, but not quite: a page that gets more than its
-// share grows as always, and so does an index for more than reservedMax.
+// reserve presizes an empty index for n entries at the normal load factor. Pages still grow on
+// demand.
 func (x *index) reserve(a *arena.Arena, n uint32) {
 	if n = min(n, reservedMax); n == 0 {
 		return
@@ -27,7 +26,7 @@ func (x *index) reserve(a *arena.Arena, n uint32) {
 	}
 }
 
-// resize gives the page of s a quarter more places.
+// resize grows the page of s by a quarter.
 func (x *index) resize(a *arena.Arena, s uint64) {
 	old := x.dir[x.pageOf(s)]
 	capacity := max(old.cap+old.cap/4, old.cap+1, pageEntriesMin)

@@ -10,20 +10,16 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// journal is the shard's append-only sequence of records, less those that were
-// archived. Record seq is at row seq-1; a row is the Ref of the encoded record, which
-// never changes.
+// journal is the append-only sequence of unarchived records. Row seq-1 holds the Ref of record seq.
 //
-// Apply appends and archives; any number of readers read. Records are immutable, but a
-// archived one's memory is given back: whoever reads one outside of Apply holds mu or
-// the stripe of some slot until it has copied what it wants (see trim).
+// Records are immutable but are freed after archiving. Readers outside Apply must hold mu or any
+// stripe while using their bytes; see Shard.trim.
 type journal struct {
 	mu     sync.RWMutex
 	a      *arena.Arena   // of the rows
-	blocks []*arena.Arena // of the records, in turn
+	blocks []*arena.Arena // of the records, round-robin
 	rows   window
-	// archived is the newest record that left memory for the history; freed, never
-	// above it, the newest whose memory was given back.
+	// The last archived and last freed sequences; freed ≤ archived.
 	archived, freed uint64
 	// chain is the running digest of all records, a divergence detector that
 	// costs a few nanoseconds a record; archivedChain is that of the archived ones.
@@ -41,7 +37,7 @@ func (j *journal) reset(blocks []*arena.Arena) {
 	j.rows, j.archived, j.freed, j.chain, j.archivedChain, j.bytes = window{}, 0, 0, 0, 0, 0
 }
 
-// begin makes an empty journal go on behind archived records.
+// begin positions an empty journal after the archived records.
 func (j *journal) begin(archived, chain uint64) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -79,9 +75,8 @@ func (j *journal) appendEncoded(b []byte) {
 	j.mu.Unlock()
 }
 
-// exactMax is the length up to which a record gets a block of exactly its size. There are
-// few such sizes, and many records of each; longer ones are of size classes, so that an
-// order finds the place of another one that was archived.
+// exactMax is the largest record allocated at its exact size. Larger ones vary more, and use size
+// classes so that freed blocks can be reused.
 const exactMax = 1 << 10
 
 // recordBlock is the size of the block for a record.
@@ -92,8 +87,8 @@ func recordBlock(n int) int {
 	return arena.SizeClass(n)
 }
 
-// at returns the encoded record with a sequence above freed and up to last. For the
-// goroutine of Apply, and for a snapshot, which keeps what it shows from being freed.
+// at returns record seq, in (freed, last], without locking. It is for Apply and for snapshots,
+// which prevent freeing.
 func (j *journal) at(seq uint64) front {
 	ref := refAt(j.rows.at(j.a, seq-1, journalRowBytes))
 	a := j.memoryOf(seq)
@@ -101,13 +96,12 @@ func (j *journal) at(seq uint64) front {
 	return front(a.At(ref, int(n)))
 }
 
-// memoryOf is where the record with a sequence lies.
 func (j *journal) memoryOf(seq uint64) *arena.Arena { return j.blocks[seq&uint64(len(j.blocks)-1)] }
 
 func refAt(row []byte) arena.Ref { return arena.Ref(binary.LittleEndian.Uint32(row)) }
 
-// read is at for readers: nil when there is no such record, or no more. A reader
-// holds a stripe for as long as it uses the bytes.
+// read returns record seq, or nil if it is missing or archived. Readers must hold a stripe while
+// using the bytes.
 func (j *journal) read(seq uint64) front {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
@@ -117,15 +111,13 @@ func (j *journal) read(seq uint64) front {
 	return j.at(seq)
 }
 
-// kept is read for a snapshot: records that were archived after the moment of the snapshot are still here.
+// kept also returns records archived since the snapshot was taken.
 func (j *journal) kept(seq uint64) front {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
 	return j.at(seq)
 }
 
-// newRecord starts a record for a change made by a command: who, when, by
-// which key.
 func (s *Shard) newRecord(h *Header) *Record {
 	s.record = Record{
 		Kind: h.Kind, Flags: h.Flags & (FlagMinted | FlagDerived | FlagOrder | FlagShown | FlagForeign), Stamp: s.now, Key: h.Key,
@@ -143,7 +135,7 @@ func (s *Shard) commit(slot uint16, r *Record) coupon.ID {
 	if s.spot.Branch != 0 {
 		r.noteSpot(s.spot)
 	}
-	s.noteNewest(r) // first: a reader who finds the journal this long takes for granted that these tables know the record
+	s.noteNewest(r) // before the append: readers assume these tables cover the whole journal
 	s.journal.append(r)
 	s.weigh(s.journal.scratch, 1)
 	binary.LittleEndian.PutUint64(t.events.add(t.a, eventRowBytes), r.Seq)

@@ -8,25 +8,21 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// stripesCount is the number of reader-writer locks over the slots. A command
-// locks the stripe of one slot for well under a microsecond, so 256 keep
-// readers and Apply out of each other's way without a cache line per slot.
+// stripesCount is the number of locks over the slots. A command holds one for under a microsecond,
+// so 256 avoid contention without a cache line per slot.
 const stripesCount = 256
 
-// stripe guards the tables of the slots with the same low eight bits, and the
-// old rows that a snapshot under way still needs.
+// stripe guards the slots with the same low eight bits, and their snapshot undo rows.
 type stripe struct {
 	mu   sync.RWMutex
 	undo map[undoKey][]byte
 	_    [32]byte
 }
 
-// slot is everything that belongs to one slot: what a move to another shard
-// would carry. Tables are vectors of rows named by their ordinal; the indexes
-// over them are rebuilt on load.
+// slot holds all state of one slot. Rows are addressed by ordinal, and indexes are rebuilt on load.
 type slot struct {
-	a *arena.Arena // in which all of it lies
-	// What a redemption needs is first and together: two or three cache lines.
+	a *arena.Arena
+	// Fields used by redemptions come first, within two or three cache lines.
 	codes     rows   // codeRow
 	events    window // per-slot sequence - 1 -> journal sequence
 	receipts  index  // (operation, anchor, key) -> journal sequence
@@ -43,10 +39,10 @@ type slot struct {
 	customers     rows // customerRow
 	customerIndex index
 
-	names     rows // nameRow: further names of customers
+	names     rows // nameRow: additional customer identifiers
 	nameIndex index
 
-	archived uint32 // of the events, those whose records were archived
+	archived uint32 // number of archived events
 
 	rollbacks index // redemption's sequence -> journal sequence of its newest rollback
 
@@ -69,8 +65,8 @@ const (
 	flagDead  = uint64(1) << 57 // deleted: a tombstone
 	flagUsed  = uint64(1) << 58 // a single-use code without an extra block: used up
 	flagExtra = uint64(1) << 59 // the low 32 bits are the Ref of an extra block
-	// flagWithdrawn: out of use until it is deleted, see apply_withdraw.go. Older programs refuse a snapshot with it; its
-	// command waits until there are none.
+	// flagWithdrawn suspends a code until deletion. Older binaries reject snapshots with it, so it
+	// requires WithdrawVersion.
 	flagWithdrawn = uint64(1) << 60
 
 	useMask = uint64(1)<<48 - 1
@@ -98,7 +94,7 @@ func (c codeRow) setFlag(f uint64, on bool) {
 	}
 }
 
-// switchTo switches the code on or off. What somebody says of one code holds for it also if it was withdrawn.
+// switchTo enables or disables the code, overriding a withdrawal.
 func (c codeRow) switchTo(on bool) {
 	c.setFlag(flagWithdrawn, false)
 	c.setFlag(flagOff, !on)
@@ -120,15 +116,15 @@ func (u useRow) set(c uint32, cu uint64) {
 	binary.LittleEndian.PutUint64(u[8:], cu)
 }
 
-// eventRowBytes: one journal sequence.
+// eventRowBytes holds one journal sequence.
 const eventRowBytes = 8
 
 func eventSeq(row []byte) uint64 { return binary.LittleEndian.Uint64(row) }
 
-// issues has a row for each command that issued codes, 28 bytes:
+// issueRow describes a command that issued codes, 28 bytes:
 //
-//	0 campaign u32   4 project u32   8 stamp i64   16 journal sequence u64
-//	24 rules u8 (low bit: fold; rest: version)   25 generation of ids u16
+//	 0 campaign u32   4 project u32   8 stamp i64   16 journal sequence u64
+//	24 rules u8 (low bit: fold; rest: version)   25 ID generation u16
 type issueRow []byte
 
 const issueRowBytes = 28
@@ -149,8 +145,7 @@ func (b issueRow) set(campaign, project uint32, stamp int64, seq uint64, rules c
 	binary.LittleEndian.PutUint16(b[25:], generation)
 }
 
-// orderRow is one entry of the shard-wide order of creation: slot in the top 12
-// bits, the code's ordinal in its slot in the low 20.
+// orderRowBytes holds an entry of the creation order: a 12-bit slot above a 20-bit ordinal.
 const orderRowBytes = 4
 
 func packPlace(slot uint16, ordinal uint32) uint32 { return uint32(slot)<<20 | ordinal }

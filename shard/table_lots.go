@@ -5,26 +5,22 @@ import (
 	"slices"
 )
 
-// Points that end. A card says of some of its points when they end: they are its lots. The
-// others stay. Lots lie at the end of the card's extra block, whose size has a bit for them, so a
-// code without lots has nothing of all this:
+// lots lists a card's expiring points; the rest of its balance never expires. Lots end the extra
+// block and are flagged by hasLots:
 //
-//	… the past | lots, each until i64 and amount i64, in order of their ends | how many u16
+//	{until i64, amount i64} in order of expiration | count u16
 //
-// What ended by replicated time is in no balance that anybody sees. The block has it until its
-// record is written (KindExpire): before the next change of the balance, or when the engine
-// asks for it.
+// Views exclude expired points immediately. The block retains them until their KindExpire record is
+// written, before the next balance change or on the engine's request.
 type lots []byte
 
 const (
 	lotBytes = 16
-	// LotsMax bounds the ends that a card has at a time: one for each day of a year.
-	LotsMax = 366
-	// lotsBytesMax is what the lots of a card take at most in its block.
+	// LotsMax bounds a card's distinct expiration times: one per day of a year.
+	LotsMax      = 366
 	lotsBytesMax = LotsMax*lotBytes + 2
-	// hasLots marks the size of an extra block that has some.
-	hasLots = uint32(1) << 31
-	// endingBytes is what a card with lots takes in the list of its slot, see endings.
+	hasLots      = uint32(1) << 31
+	// endingBytes is the budget cost of a card's entry in the expiry schedule.
 	endingBytes = 32
 )
 
@@ -40,7 +36,6 @@ func (l lots) setAmount(i int, v int64) {
 	binary.LittleEndian.PutUint64(l[i*lotBytes+8:], uint64(v))
 }
 
-// sum is what all lots have together.
 func (l lots) sum() (n int64) {
 	for i := range l.len() {
 		n += l.amount(i)
@@ -48,7 +43,7 @@ func (l lots) sum() (n int64) {
 	return n
 }
 
-// ended counts the lots that are over at a time, and what is in them.
+// ended returns the number and total of the lots expired at now.
 func (l lots) ended(now int64) (n int, sum int64) {
 	for ; n < l.len() && l.until(n) <= now; n++ {
 		sum += l.amount(n)
@@ -56,7 +51,7 @@ func (l lots) ended(now int64) (n int, sum int64) {
 	return n, sum
 }
 
-// with returns the lots with more points in them.
+// with returns a copy of l with the points added.
 func (l lots) with(until, amount int64) lots {
 	at := 0
 	for at < l.len() && l.until(at) < until {
@@ -74,8 +69,7 @@ func (l lots) with(until, amount int64) lots {
 	return out
 }
 
-// closer makes one lot of the two whose ends are closest. It ends with the later of them: no
-// point ends early.
+// closer merges the two closest lots into the later one, so that no point expires early.
 func (l lots) closer() lots {
 	at := 0
 	for i := 1; i < l.len()-1; i++ {
@@ -87,8 +81,8 @@ func (l lots) closer() lots {
 	return slices.Delete(l, at*lotBytes, (at+1)*lotBytes)
 }
 
-// take takes up to n points: those of one end first, then what ends first. What is missing is of
-// those that stay. It returns the lots that are left, and what was taken.
+// take removes up to n points: those expiring at first, then the earliest. Any shortfall comes from
+// non-expiring points.
 func (l lots) take(n, first int64) (rest, taken lots) {
 	rest = slices.Clone(l)
 	of := func(i int) {
@@ -120,9 +114,8 @@ func (l lots) full() lots {
 	return out
 }
 
-// back is what of the points of a redemption, which took these lots and others that stay, comes
-// back with the next n after done. What ends last comes first: as if the redemption had taken
-// less.
+// back returns the lots restored by refunding n more of total points, after done. The
+// latest-expiring points return first, as if the redemption had been smaller.
 func (l lots) back(total, done, n int64) (out lots) {
 	skip := func(amount int64) int64 {
 		some := min(done, amount)
@@ -140,7 +133,7 @@ func (l lots) back(total, done, n int64) (out lots) {
 	return out
 }
 
-// sound reports whether lots from a snapshot are those of a card with a balance.
+// sound validates lots from a snapshot against the card's balance.
 func (l lots) sound(balance int64) bool {
 	for i := range l.len() {
 		if l.amount(i) <= 0 || l.amount(i) > balance || l.until(i) <= 0 || i > 0 && l.until(i-1) >= l.until(i) {
@@ -151,7 +144,6 @@ func (l lots) sound(balance int64) bool {
 	return l.len() > 0 && l.len() <= LotsMax
 }
 
-// lots returns those of the block.
 func (b extraBlock) lots() lots {
 	if binary.LittleEndian.Uint32(b)&hasLots == 0 || len(b) < extraFixedBytes+2 {
 		return nil
@@ -161,7 +153,6 @@ func (b extraBlock) lots() lots {
 	return lots(b[begin:end:end])
 }
 
-// lotsSize is what these lots take in a block.
 func (l lots) size() int {
 	if len(l) == 0 {
 		return 0
@@ -169,8 +160,7 @@ func (l lots) size() int {
 	return len(l) + 2
 }
 
-// leaveOut adds pending points that have come to the balance that a view shows, and takes off what
-// has ended.
+// leaveOut activates pending points and expires lots in v as of now.
 func (v *CodeView) leaveOut(now int64) {
 	for e, rest, ok := v.pending.first(); ok && e.From <= now; e, rest, ok = rest.first() {
 		v.pending = rest
@@ -187,15 +177,15 @@ func (v *CodeView) leaveOut(now int64) {
 	v.Balance += v.Ended - ended
 	v.Issued += v.Ended - ended
 	if v.Ended = ended; n > 0 {
-		v.Updated = max(v.Updated, v.lots.until(n-1)) // it is another card since
+		v.Updated = max(v.Updated, v.lots.until(n-1)) // expiration counts as an update
 	}
 }
 
-// EachEnd calls f with every end that points of the card have, in order, and how many have it.
+// EachEnd calls f for each unexpired lot, in order of expiration.
 func (v *CodeView) EachEnd(f func(until, points int64)) {
 	left := v.Ended
 	for i := range v.lots.len() {
-		if left > 0 { // the first lots have ended
+		if left > 0 { // skip expired lots
 			left -= v.lots.amount(i)
 			continue
 		}
@@ -203,12 +193,11 @@ func (v *CodeView) EachEnd(f func(until, points int64)) {
 	}
 }
 
-// setLots gives a card other lots. The stripe is held.
+// setLots replaces a card's lots. The stripe must be held.
 func (s *Shard) setLots(slot uint16, ordinal uint32, row codeRow, all lots) {
 	s.setEnds(slot, ordinal, row, all, s.extraOf(slot, row).pendings())
 }
 
-// setEnds gives a card other lots and pending points.
 func (s *Shard) setEnds(slot uint16, ordinal uint32, row codeRow, all lots, waiting pendings) {
 	extra := s.ownExtra(slot, ordinal, row)
 	was, waited := extra.lots(), extra.pendings()
@@ -226,7 +215,7 @@ func (s *Shard) setEnds(slot uint16, ordinal uint32, row codeRow, all lots, wait
 	s.extraOf(slot, row).put(extraUpdated, updated)
 }
 
-// nextOf is when the balance of a card changes by itself; 0: never.
+// nextOf returns the next expiration or activation time, or 0.
 func nextOf(l lots, waiting pendings) (next int64) {
 	if l.len() > 0 {
 		next = l.until(0)
@@ -237,14 +226,14 @@ func nextOf(l lots, waiting pendings) (next int64) {
 	return next
 }
 
-// endings are the cards of a slot that have lots or pending points, with when the first of them end or come. They follow from
-// the cards, and tell the engine which records to ask for: Apply decides nothing by them.
+// endings maps a slot's cards to their next expiration or activation. It is derived state for the
+// engine's scheduling; Apply does not depend on it.
 type endings struct {
 	first map[uint32]int64
-	next  int64 // no card has an earlier end
+	next  int64 // lower bound over all cards
 }
 
-// noteEnding follows a change of nextOf a card. The stripe is held.
+// noteEnding updates the schedule when a card's nextOf changes. The stripe must be held.
 func (s *Shard) noteEnding(slot uint16, ordinal uint32, was, is int64) {
 	e := &s.slots[slot].endings
 	switch {
@@ -272,11 +261,10 @@ func (s *Shard) endsBy(until int64) {
 	}
 }
 
-// NextEnd is a replicated time before which no points end that have not got their record.
+// NextEnd returns a lower bound on the replicated time of the next unrecorded points expiration.
 func (s *Shard) NextEnd() int64 { return s.nextEnd.Load() }
 
-// EndedCards appends cards whose points ended by a time and have not got their record: up to most
-// of them.
+// EndedCards appends cards with unrecorded expirations as of now, up to the given length.
 func (s *Shard) EndedCards(dst []CodePlace, now int64, most int) []CodePlace {
 	s.nextEnd.Store(AlwaysUntil)
 	for slot := range s.slots {
@@ -299,7 +287,6 @@ func (s *Shard) EndedCards(dst []CodePlace, now int64, most int) []CodePlace {
 	return dst
 }
 
-// and returns the lots with others in them.
 func (l lots) and(more lots) lots {
 	for i := range more.len() {
 		l = l.with(more.until(i), more.amount(i))

@@ -7,15 +7,13 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// meterRow is what was taken under one name, 32 bytes, little-endian:
+// meterRow is a limit counter, 32 bytes, little-endian:
 //
 //	0 name 16 bytes   16 used i64   24 until i64
 //
-// A meter that says nothing is not there: one whose sum is back at zero, and some time
-// after its period, or after its campaign, one that nobody will ask again. Its row is free then: without a
-// name, and with the ordinal of the next free row plus one in place of the sum. Free
-// rows are part of a snapshot as they are, since the next meter must get the same row on
-// every replica (S9).
+// A row is freed when it returns to zero, or some time after its period or campaign ends. A free
+// row has a zero name, and used holds the next free ordinal plus one. Snapshots include free rows,
+// so that all replicas allocate alike (S9).
 type meterRow []byte
 
 const meterRowBytes = 32
@@ -31,8 +29,7 @@ func (m meterRow) set(name coupon.Hash, used, until int64) {
 	binary.LittleEndian.PutUint64(m[24:], uint64(until))
 }
 
-// meter returns the row of a name, or nil when nothing is counted under it. For
-// Apply's goroutine, or under the stripe.
+// meter returns the named row, or nil. It requires the Apply goroutine or the stripe.
 func (s *Shard) meter(name coupon.Hash) (meterRow, uint32) {
 	t := &s.slots[name.Slot()]
 	v, ok := t.meterIndex.find(t.a, name.Lo, func(v uint64) bool {
@@ -51,9 +48,8 @@ func (s *Shard) metered(name coupon.Hash) int64 {
 	return 0
 }
 
-// charge adds to a meter, which then lasts until the period's end at least, or gives back
-// to it with a negative sum. What belongs to a period that is over and forgotten is
-// nobody's any more. The stripe is held.
+// charge adjusts a meter and extends its life to at least until. Refunds to a collected meter are
+// dropped. The stripe must be held.
 func (s *Shard) charge(name coupon.Hash, by, until int64) {
 	slot := name.Slot()
 	row, ordinal := s.meter(name)
@@ -100,27 +96,24 @@ func (s *Shard) forgetMeter(slot uint16, ordinal uint32, row meterRow) {
 	s.meters--
 }
 
-// hurriedSteps is how far the hand goes at each command while nothing new fits: some ten
-// microseconds.
+// hurriedSteps is the extra sweep per command while memory is full: tens of microseconds.
 const hurriedSteps = 512
 
-// meterHand goes round all meters like the hand of a clock and forgets those that are
-// outlived.
+// meterHand is the position of the clock sweep that collects expired meters.
 type meterHand struct {
 	slot uint16
 	row  uint32
 }
 
-// endless is what until says of a meter without a period: a time that never comes, and
-// whose meter it is. Those of the first version say AlwaysUntil, and stay. The name of a
-// publication has a place behind the campaign: see table_publication.go.
+// endless encodes the campaign in the until field of a meter without a period. First-version meters
+// have AlwaysUntil and are never collected. Publications also encode a code location; see
+// table_publication.go.
 func endless(campaign uint32) int64 { return AlwaysUntil - int64(campaign) }
 
-// endlessSpan is what endless may be before AlwaysUntil: a campaign and a place.
+// endlessSpan is the range below AlwaysUntil that encodes a campaign and location.
 const endlessSpan = 1 << (publicationBits + 32)
 
-// outlived reports whether nobody will ask a meter again: its period is over, or its
-// campaign, whose codes are then gone for good.
+// outlived reports whether the meter's period or campaign has ended.
 func (s *Shard) outlived(row meterRow) bool {
 	if of := AlwaysUntil - row.until(); of < endlessSpan {
 		c := s.campaignOf(uint32(of % campaignsMax))
@@ -129,9 +122,8 @@ func (s *Shard) outlived(row meterRow) bool {
 	return row.until() <= s.now
 }
 
-// passMeters moves the hand by three places for each meter that the command made: so
-// that never more than about half of them are of the past, and who makes none pays
-// nothing. A full shard is in a hurry. No stripe is held.
+// passMeters sweeps three rows per meter that the command added, so at most about half are expired
+// and other commands pay nothing. No stripe may be held.
 func (s *Shard) passMeters() {
 	steps := 3 * s.metersAdded
 	if s.full(recordRoom) {
@@ -154,7 +146,7 @@ func (s *Shard) passMeters() {
 	s.metersAdded = 0
 }
 
-// meterOf is the name of the meter that a take counts on, for a customer.
+// meterOf resolves the take's meter for a customer.
 func (t *Take) meterOf(campaign uint32, customer coupon.ID) coupon.Hash {
 	if t.Meter.IsZero() {
 		return campaignMeter(campaign, t.Measure)
@@ -162,22 +154,22 @@ func (t *Take) meterOf(campaign uint32, customer coupon.ID) coupon.Hash {
 	if !t.ByCustomer {
 		return t.Meter
 	}
-	// Two customers never meet: for one take each half is a permutation of the ids.
+	// Customers cannot collide: each half is a permutation of the IDs.
 	id := packID(customer)
 	name := coupon.Hash{Hi: seqHash(t.Meter.Hi ^ seqHash(id)), Lo: seqHash(t.Meter.Lo ^ id)}
 	if t.Scope == ScopeCustomer {
-		return name.In(t.Meter.Slot()) // it lives with its code
+		return name.In(t.Meter.Slot()) // in the code's slot
 	}
 	return name
 }
 
-// campaignMeter names one of a campaign's own counters, among reservations and within
-// one command. A keyed hash that looks like it does not occur.
+// campaignMeter returns a meter name for a campaign counter, for use in reservations and within a
+// command. Keyed hashes do not collide with it in practice.
 func campaignMeter(campaign uint32, m Measure) coupon.Hash {
 	return coupon.Hash{Hi: uint64(campaign), Lo: uint64(m)}
 }
 
-// counted is what a campaign's own counters say of one measure.
+// counted returns the campaign's net usage of m.
 func (c *Counters) counted(m Measure) int64 {
 	switch m {
 	case MeasureUses:
@@ -188,8 +180,7 @@ func (c *Counters) counted(m Measure) int64 {
 	return net(c.credits, c.creditsBack)
 }
 
-// net is what is left of a sum. One that reached the end of its range says nothing any
-// more, and counts as more than every limit.
+// net returns sum - back. A saturated sum stays saturated and exceeds every limit.
 func net(sum, back int64) int64 {
 	if sum == math.MaxInt64 {
 		return sum

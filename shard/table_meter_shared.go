@@ -6,11 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// A budget over the value of orders counts an order once, whatever number of its codes count it there, and as long as
-// one of those stands. How many of them do is a meter of its own, beside the one that has the amount: it lasts as
-// long, and is in snapshots like every other. The codes may be given back one by one, years later and in any order.
+// An order-amount budget counts an order once, for as long as any code that charged it is not
+// rolled back. A second meter with the same lifetime holds the reference count, so codes can be
+// rolled back at any time and in any order.
 
-// isShared reports whether a take of a part counts the order where another part counts it too.
+// isShared reports whether another part charges the order amount to the same meter.
 func (o *redemption) isShared(part, take int) bool {
 	if !o.Shared {
 		return false
@@ -28,15 +28,15 @@ func (o *redemption) isShared(part, take int) bool {
 	return false
 }
 
-// sharers names the meter that says how many codes of an order stand which count it on a meter. It is in the slot of
-// that meter. An order is no customer, whose names are made likewise: see meterOf.
+// sharers returns the name of an order's reference count, in the meter's slot. It cannot collide
+// with meterOf, since order and customer IDs differ.
 func sharers(meter coupon.Hash, order coupon.ID) coupon.Hash {
 	id := packID(order)
 	return coupon.Hash{Hi: seqHash(meter.Hi ^ seqHash(id)), Lo: seqHash(meter.Lo ^ id)}.In(meter.Slot())
 }
 
-// endsShare takes one code of an order from those that count it on a meter, and reports whether it was the last. The
-// stripe is held.
+// endsShare decrements the reference count and reports whether it reached zero. The stripe must be
+// held.
 func (s *Shard) endsShare(meter coupon.Hash, order coupon.ID) bool {
 	name := sharers(meter, order)
 	s.charge(name, -1, 0)

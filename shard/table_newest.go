@@ -6,26 +6,22 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// What a customer has ordered before is no counter of the shard: the journal says it, and the
-// engine sums it up outside. A redemption that rests on such a sum (FlagPast) says up to which
-// record it was made, and is decided again where the customer may have ordered since. So two
-// first orders at one instant are not both the first, and a redemption that nobody asks this of
-// takes no row. An order of the shop (KindSale) has a place by its name for the same reason: of
-// two changes at one instant the later one is made of what the earlier one left. So has a card what
-// orders have earned on it (TagEarned): of two that settle an order at one instant, on two nodes, the
-// later one looks at it again.
+// Optimistic concurrency control for state that the engine derives from the journal: a customer's
+// order history (FlagPast), an order (KindSale) and a card's earnings (TagEarned). A command is
+// reevaluated if that state may have changed after Header.Seen. Two concurrent orders thus cannot
+// both be the first, and no per-customer row is needed.
 //
-// What is kept for it is one number a place, and many customers share a place: it may say of
-// somebody that there was something new where there was nothing, never the other way round. It
-// follows from the records in memory alone, so a replica that was restored decides the same.
+// Each hash bucket stores the sequence of its newest change. Collisions cause false conflicts but
+// never missed ones. The table is derived from in-memory records, so restored replicas decide
+// alike.
 
-// newestPlaces is how many places there are. At a thousand redemptions a second a look that is a second
-// old meets another customer's in one of 65.
+// With ~ buckets and 1,000 redemptions per second, one in 65 one-second-old reads has a false
+// conflict.
 const newestPlaces = 1 << 16
 
 func newestPlace(id coupon.ID) uint64 { return seqHash(packID(id)) % newestPlaces }
 
-// noteNewest notes a record that may change what its customer has ordered.
+// noteNewest updates the conflict tables for rec.
 func (s *Shard) noteNewest(rec *Record) {
 	s.cancelled.note(rec)
 	s.indexRecent(rec)
@@ -57,13 +53,12 @@ func (s *Shard) indexRecent(rec *Record) {
 	}
 }
 
-// earnedPlace is that of what orders have earned on a card.
 func earnedPlace(slot uint16, ordinal uint32) uint64 {
 	return seqHash(1<<63|uint64(packPlace(slot, ordinal))) % newestPlaces
 }
 
-// earnedStands reports whether what orders have earned on the card is what it was when the change
-// was decided. A change that does not rest on that says nothing of it.
+// earnedStands reports whether the card's earnings are unchanged since h.Seen, or the command does
+// not depend on them.
 func (s *Shard) earnedStands(h *Header, ordinal uint32, details []byte) bool {
 	return h.Flags&FlagPast == 0 || !HasField(details, TagEarned) ||
 		h.Seen >= s.journal.archived && s.newest[earnedPlace(h.Slot, ordinal)].Load() <= h.Seen
@@ -74,13 +69,13 @@ func (r *Record) changesPast() bool {
 	case KindRedeem, KindRollback, KindSale:
 		return true
 	case KindCustomer:
-		return HasField(r.Details, TagMerged) // the past of another customer is this one's now
+		return HasField(r.Details, TagMerged) // a merge adds order history
 	}
 	return false
 }
 
-// Newest returns a record that is at least as new as the newest that changed what the customer,
-// under any of the customer's ids, has ordered; 0 for none in memory.
+// Newest returns an upper bound on the sequence of the last change to a customer's order history,
+// across merged IDs, or 0 if none is in memory.
 func (s *Shard) Newest(customer coupon.ID) (seq uint64) {
 	if customer == (coupon.ID{}) {
 		return 0
@@ -91,8 +86,7 @@ func (s *Shard) Newest(customer coupon.ID) (seq uint64) {
 	return seq
 }
 
-// pastStands reports whether what a customer ordered is what it was at a record. What was
-// archived since is not known any more.
+// pastStands reports whether the order history is known to be unchanged since seen.
 func (s *Shard) pastStands(seen uint64, customer coupon.ID) bool {
 	return seen >= s.journal.archived && s.Newest(customer) <= seen
 }
@@ -101,14 +95,14 @@ func orderPlace(project uint32, name []byte) uint64 {
 	return (xxhash.Sum64(name) ^ seqHash(uint64(project))) % newestPlaces
 }
 
-// Written returns a record that is at least as new as what the shop said of an order last; 0 for none in memory.
+// Written returns an upper bound on the sequence of an order's last update, or 0 if none is in
+// memory.
 func (s *Shard) Written(project uint32, name []byte) (seq uint64) {
 	// Not s.newest, which customers share: each false positive makes a checkout wait for the views.
 	return s.written.Load().find(project, name)
 }
 
-// saleStands reports whether an order is what it was at a record. Nobody but its proposer knows
-// one that begins and has no number.
+// saleStands is orderStands for a sale. A new, unnamed order cannot conflict.
 func (s *Shard) saleStands(seen uint64, rec *Record) bool {
 	if rec.Ref == (coupon.ID{}) && !HasField(rec.Details, TagOrderSource) && !HasField(rec.Details, TagOrderName) {
 		return true
@@ -122,7 +116,7 @@ func (s *Shard) saidStands(seen uint64, project uint32, details []byte) bool {
 	return len(number) == 0 || s.orderStands(seen, project, number)
 }
 
-// orderStands reports whether the shop has said nothing of an order since a record.
+// orderStands reports whether the order has not been updated since seen.
 func (s *Shard) orderStands(seen uint64, project uint32, name []byte) bool {
 	return seen >= s.journal.archived && s.newest[orderPlace(project, name)].Load() <= seen
 }

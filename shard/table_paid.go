@@ -6,21 +6,16 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// A gift card pays for an order what its discounts leave, and once. What was redeemed on an order
-// before, under whatever key and with whatever codes, the journal says, and the engine sums it up
-// outside. Its command (FlagPaid) says up to which record it has looked, and is decided again where
-// something was redeemed on the order since: so of two payments at one instant the later one knows of
-// the earlier.
+// A gift card must pay an order's remaining amount only once. The engine sums the order's earlier
+// redemptions from the journal, and a FlagPaid command is reevaluated if another followed
+// Header.Seen. FlagWhole returns use the same check.
 //
-// A return of goods to all requests for an order (FlagWhole) rests on the same.
+// A set-associative table holds the newest redemption of a few hundred thousand orders, so most
+// first redemptions are recognized even when the views lag. Colliding orders share an entry, and
+// evicted ones use the bucket's oldest entry. The result may be too new but never too old.
 //
-// What is kept for it is the newest record of some hundred thousand orders. So almost every first redemption on an order
-// is known as such, however far the lists are behind. Orders that share a bucket and a mark are taken for one, and of an
-// order that left its bucket the oldest one there speaks: the answer may be newer than the truth, never older.
-//
-// A bucket has the newest marks of all records since some point at or before the oldest in memory, in whatever order
-// those came. A replica that was restored begins later, and has the same of all that is not archived: it decides the
-// same (S1).
+// A bucket holds the newest marks regardless of insertion order, so a restored replica agrees on
+// all unarchived records and decides alike (S1).
 
 const (
 	paidBuckets = 1 << 15 // 2 MiB
@@ -28,7 +23,7 @@ const (
 	paidMark    = 1<<16 - 1
 )
 
-// paidBucket has the records of orders, each above the order's mark.
+// paidBucket holds entries of the form sequence<<16 | mark.
 type paidBucket [paidWays]atomic.Uint64
 
 type paidTable [paidBuckets]paidBucket
@@ -75,8 +70,8 @@ func (t *paidTable) note(rec *Record, number []byte) {
 	}
 }
 
-// Paid returns a record that is at least as new as the newest redemption on an order of the shop; 0 for
-// none that was in memory since the start.
+// Paid returns an upper bound on the sequence of an order's last redemption, or 0 if none has been
+// in memory since startup.
 func (s *Shard) Paid(project uint32, number []byte) (seq uint64) {
 	return s.paid.Load().find(project, number)
 }

@@ -7,36 +7,32 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Pending points were earned and are not there yet. They come at their time without anybody's
-// doing, as others end: from that instant on they are in the balance, and their record follows
-// before its next change. They lie before the lots in the extra block of their card:
+// pendings lists earned points that activate later. They enter the balance at their activation
+// time, and their record is written before the next balance change. They precede the lots in the
+// extra block, in activation order, flagged by hasPending:
 //
-//	how many bytes u16, at the end | each: id u64, from i64, until i64, amount i64, length of details u16, details
-//
-// in the order in which they come, whose size has a bit of its own.
+//	{id u64, from i64, until i64, amount i64, details length u16, details} | total bytes u16
 type pendings []byte
 
 const (
 	pendingFixedBytes = 34
-	// PendingMax bounds those of a card, and pendingDetailsMax what their record will say: both
-	// together fit into the length.
+	// PendingMax bounds a card's pending entries. With pendingDetailsMax, their size fits 16 bits.
 	PendingMax        = 100
 	pendingDetailsMax = 600
 	hasPending        = uint32(1) << 30
 	pendingsBytesMax  = PendingMax*(pendingFixedBytes+pendingDetailsMax) + 2
 )
 
-// Pending is one entry: points that an order earned, as a rule.
+// Pending is an entry of pending points, usually earned by an order.
 type Pending struct {
 	ID     coupon.ID // of the record that made it
-	From   int64     // when they come
-	Until  int64     // when they end; 0: never
+	From   int64     // activation time
+	Until  int64     // expiration time; 0 for never
 	Amount int64
-	// Details are those of the record by which they come.
+	// Details is copied to the activation record.
 	Details []byte
 }
 
-// first reads the entry that comes first.
 func (p pendings) first() (e Pending, rest pendings, ok bool) {
 	if len(p) < pendingFixedBytes {
 		return e, nil, false
@@ -59,7 +55,6 @@ func (p pendings) add(e *Pending) pendings {
 	return append(le.AppendUint16(p, uint16(len(e.Details))), e.Details...)
 }
 
-// list reads all entries.
 func (p pendings) list() (all []Pending) {
 	for e, rest, ok := p.first(); ok; e, rest, ok = rest.first() {
 		all = append(all, e)
@@ -87,7 +82,6 @@ func order(less bool) int {
 	return 1
 }
 
-// sound reports whether entries from a snapshot can be read and counted with.
 func (p pendings) sound() bool {
 	n, last := 0, int64(0)
 	for ; len(p) > 0; n++ {
@@ -107,7 +101,6 @@ func (p pendings) size() int {
 	return len(p) + 2
 }
 
-// pendings returns those of the block.
 func (b extraBlock) pendings() pendings {
 	end := len(b) - b.lots().size() - 2
 	if binary.LittleEndian.Uint32(b)&hasPending == 0 || end < extraFixedBytes {
@@ -117,7 +110,7 @@ func (b extraBlock) pendings() pendings {
 	return pendings(b[begin:end:end])
 }
 
-// EachPending calls f with the points that are to come, in order. Details are the view's.
+// EachPending calls f for each pending entry in activation order. Details aliases v.
 func (v *CodeView) EachPending(f func(Pending)) {
 	for e, rest, ok := v.pending.first(); ok; e, rest, ok = rest.first() {
 		f(e)

@@ -6,27 +6,25 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// The PIN of a card lies in its extra block behind the past, with what was tried. The size of the block has a bit for it,
-// so a code without a PIN has nothing of this. Little-endian:
+// pinRow is the PIN section of an extra block, flagged by hasPIN. It is little-endian:
 //
-//	0 hash u64   8 salt u32   12 wrong in a row u32   16 newest wrong one u32   20 end of the wait i64
+//	0 hash u64   8 salt u32   12 consecutive failures u32   16 last wrong hash u32   20 lockout end i64
 type pinRow []byte
 
 const (
 	pinRowBytes = 28
 	hasPIN      = uint32(1) << 29
-	// specPIN stands in the mask of a Spec in a command, where a PIN follows. In a block that bit is specPast.
+	// specPIN flags a PIN in a command's Spec. In a block, the same bit is specPast.
 	specPIN SpecMask = 1 << 15
 )
 
-// pinTries is what was tried on a card since its PIN was last right.
+// pinTries tracks failures since the last correct PIN.
 type pinTries struct {
 	wrong  uint32
-	newest uint32 // the low half of the hash of the newest wrong one
-	until  int64  // replicated time up to which no PIN is taken; 0 for no wait
+	newest uint32 // low half of the last wrong hash
+	until  int64  // end of the lockout in replicated time, or 0
 }
 
-// pin returns that of the block, or nil.
 func (b extraBlock) pin() pinRow {
 	if binary.LittleEndian.Uint32(b)&hasPIN == 0 {
 		return nil
@@ -52,7 +50,6 @@ func (p pinRow) write(pin coupon.PIN, t pinTries) {
 	le.PutUint64(p[20:], uint64(t.until))
 }
 
-// sound reports whether a row from a snapshot is one that commands could have made.
 func (p pinRow) sound() bool {
 	if p == nil {
 		return false
@@ -61,7 +58,6 @@ func (p pinRow) sound() bool {
 	return !pin.IsZero() && t.until >= 0 && t.until <= stampMax+pinWaitMaxMillis
 }
 
-// pinBytes is what the PIN takes in a block.
 func (sp *Spec) pinBytes() int {
 	if sp.PIN.IsZero() {
 		return 0

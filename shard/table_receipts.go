@@ -2,17 +2,15 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Receipts (P3). The journal record of a change is its receipt; what is kept
-// beside it is the way from a key to the record. A single-use code without an
-// extra block holds that in its row; everything else has an entry in its slot's
-// receipts. A receipt is alive by replicated time, never by being there.
+// The journal record of a change is its idempotency receipt (P3). A single-use code without an
+// extra block points to it from its row; all others use the slot's receipt index. Receipts expire
+// by replicated time, whether or not they are still indexed.
 //
-// The receipt of an order of several codes lies where the request alone leads: in the
-// slot and under the name of the first code that it names. Whether there is such a code
-// may change between an attempt and its retry. If there is one, a second way leads there
-// from it, so that the key cannot be used for that code alone too.
+// A multi-code order is indexed by the text of its first requested code, which may be created or
+// deleted between retries. If that code exists, it gets a second entry, so that the key cannot also
+// redeem it alone.
 
-// alive reports, at a replicated time, whether a record still answers for its key.
+// alive reports whether the record's key is unexpired at now.
 func alive(now int64, f front) bool {
 	memory := int64(coupon.KeyMemoryMillis)
 	if f.flags()&RecordMinted != 0 {
@@ -21,8 +19,8 @@ func alive(now int64, f front) bool {
 	return now < f.stamp()+memory
 }
 
-// keyKind is the operation that a key belongs to. An order of several codes redeems, as
-// one of its first code alone does: who sends the same key for both gets a conflict.
+// keyKind returns the key namespace of a kind. Orders and single redemptions share one, so reusing
+// a key conflicts.
 func keyKind(kind Kind) Kind {
 	if kind == KindOrder {
 		return KindRedeem
@@ -30,8 +28,8 @@ func keyKind(kind Kind) Kind {
 	return kind
 }
 
-// answers reports whether the record is the receipt for (kind, key). A key from
-// the body is released by a full rollback.
+// answers reports whether f is the live receipt for (kind, key). A full rollback releases a derived
+// key.
 func (s *Shard) answers(now int64, f front, kind Kind, key coupon.Hash) bool {
 	if keyKind(f.kind()) != keyKind(kind) || f.key() != key || !alive(now, f) {
 		return false
@@ -75,8 +73,7 @@ func (s *Shard) receipt(now int64, kind Kind, slot uint16, anchor uint64, key co
 	return found
 }
 
-// receiptOfOrder finds what the key of an order was answered with, or nil: the order, or
-// another request that the key was used for with the same code.
+// receiptOfOrder returns the receipt for the key under the order's name or first code, or nil.
 func (s *Shard) receiptOfOrder(h *Header, o *Order) front {
 	if o.Name != 0 {
 		if f := s.receipt(s.now, KindOrder, h.Slot, o.Name, h.Key); f != nil {
@@ -89,8 +86,7 @@ func (s *Shard) receiptOfOrder(h *Header, o *Order) front {
 	return nil
 }
 
-// OrderReceipt reads the receipt of an order of several codes by the name that its key
-// belongs to, and reports whether there is one.
+// OrderReceipt reads the receipt of a multi-code order by Order.Name and reports whether it exists.
 func (s *Shard) OrderReceipt(slot uint16, name uint64, key coupon.Hash, rec *Record) bool {
 	p := s.rlock(slot)
 	defer p.mu.RUnlock()
@@ -105,12 +101,10 @@ func (f front) anchoredAt(anchor uint64) bool {
 	return f.anchor() == anchor
 }
 
-// receiptHash places a receipt. The anchor is part of it: a client may use one
-// key for every code that there is, and must not make one place crowded.
+// receiptHash includes the anchor, so that one key reused for many codes does not cause collisions.
 func receiptHash(key coupon.Hash, anchor uint64) uint64 { return key.Hi ^ seqHash(anchor) }
 
-// settle answers a command from a receipt: the stored outcome, or a conflict
-// when the same key came with another request.
+// settle replays a receipt, or replies KeyConflict if the request differs.
 func (s *Shard) settle(f front, h *Header, r *Reply) error {
 	v, fp := f.fingerprint()
 	if v == h.FingerprintVersion && fp != h.Fingerprint {
@@ -125,8 +119,7 @@ func (s *Shard) settle(f front, h *Header, r *Reply) error {
 	return nil
 }
 
-// remember makes the record the receipt for its key. One that answers no more
-// is not kept, so a key has one receipt at a time. The stripe is held.
+// remember indexes f if it is a live receipt, so a key has at most one. The stripe must be held.
 func (s *Shard) remember(slot uint16, f front) {
 	key := f.key()
 	if key.IsZero() || !s.answers(s.now, f, f.kind(), key) {
@@ -142,7 +135,7 @@ func (s *Shard) remember(slot uint16, f front) {
 	t.receipts.add(t.a, receiptHash(key, anchor), f.seq())
 }
 
-// disown takes every way to a record away that remember made. The stripe is held.
+// disown undoes Shard.remember. The stripe must be held.
 func (s *Shard) disown(f front) {
 	key := f.key()
 	if key.IsZero() {
@@ -155,10 +148,9 @@ func (s *Shard) disown(f front) {
 	}
 }
 
-// sweep lets receipts go that are no longer alive, after a command that wrote so many
-// records: two for each of them, on each of the two cursors, the day-old keys and the
-// minted ones. So what is dead and still there only grows while time passes, never by
-// commands, however many records one of them writes. No stripe is held.
+// sweep removes expired receipts, with one cursor for client keys and one for generated keys. Its
+// work is proportional to the records written, so commands cannot outpace it. No stripe may be
+// held.
 func (s *Shard) sweep(written int) {
 	for i, memory := range [...]int64{coupon.KeyMemoryMillis, coupon.MintedKeyMillis} {
 		for range sweepsPerRecord * max(written, 1) {
@@ -178,7 +170,7 @@ func (s *Shard) sweep(written int) {
 }
 
 func (s *Shard) letGo(f front) {
-	if f.key().IsZero() || f.kind() == KindMessage { // which is known for as long as it is here
+	if f.key().IsZero() || f.kind() == KindMessage { // messages stay indexed until archived
 		return
 	}
 	p := s.lock(f.id().Slot)
@@ -186,8 +178,7 @@ func (s *Shard) letGo(f front) {
 	s.disown(f)
 }
 
-// newestReversal returns the newest rollback of a redemption, or the newest return of goods
-// that it or an order sold; nil for none.
+// newestReversal returns the newest rollback or return of a record, or nil.
 func (s *Shard) newestReversal(kind Kind, of coupon.ID) front {
 	var found front
 	s.slots[of.Slot].rollbacks.find(s.memoryOf(of.Slot), seqHash(of.Seq), func(seq uint64) bool {
@@ -201,8 +192,8 @@ func (s *Shard) newestReversal(kind Kind, of coupon.ID) front {
 	return found
 }
 
-// noteRollback makes rec the newest rollback of its redemption. When nothing is
-// left of that one, a key from its body is free again. The stripe is held.
+// noteRollback indexes a rollback. A final one releases the redemption's derived key. The stripe
+// must be held.
 func (s *Shard) noteRollback(rec *Record) {
 	s.noteReversal(rec)
 	if f := s.event(rec.Ref); f != nil && rec.Flags&RecordEnd != 0 {
@@ -222,9 +213,8 @@ func (s *Shard) noteReversal(rec *Record) {
 	t.rollbacks.add(t.a, seqHash(rec.Ref.Seq), rec.Seq)
 }
 
-// freeKey lets the key of a redemption go of which nothing is left, if it came from the
-// body. One code of an order has no key: that of the order goes with the last of them.
-// The stripes of both are held.
+// freeKey releases the derived key of a fully rolled-back redemption. An order's key is released
+// with its last child. Both stripes must be held.
 func (s *Shard) freeKey(f front) {
 	if f.flags()&RecordChild != 0 {
 		var red, order Record
@@ -241,7 +231,6 @@ func (s *Shard) freeKey(f front) {
 	}
 }
 
-// allBack reports whether nothing is left of any of the redemptions.
 func (s *Shard) allBack(redemptions []coupon.ID) bool {
 	for _, id := range redemptions {
 		if back := s.newestReversal(KindRollback, id); back == nil || back.flags()&RecordEnd == 0 {

@@ -9,25 +9,24 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// reservation is what one session has reserved, until a replicated time. It never changes: what is
-// changed is another reservation under the same name, so that a snapshot may read it beside
-// Apply.
+// reservation holds a session's reserved codes. It is replaced rather than modified, so snapshots
+// can read it concurrently.
 type reservation struct {
 	name     coupon.Hash
 	until    int64
 	customer coupon.ID
 	paying   bool // see Order.Paying
 	parts    []reservedPart
-	at       int // place in the queue; Apply's alone
+	at       int // heap index; owned by Apply
 }
 
-// reservedPart is one use of one code, with what it will cost.
+// reservedPart is one reserved use of a code.
 type reservedPart struct {
 	slot              uint16
 	ordinal, campaign uint32
-	byCustomer        bool // it is one of the customer's uses, which are limited
+	byCustomer        bool // counts toward a per-customer limit
 	applied, gift     int64
-	order             int64 // what the whole order costs
+	order             int64 // order amount
 	takes             []taken
 }
 
@@ -45,7 +44,7 @@ func (p *reservedPart) cost(m Measure) int64 {
 	return 1
 }
 
-// units is what a reservation counts for in reservedUnitsMax.
+// units returns the cost against reservedUnitsMax.
 func (h *reservation) units() int {
 	n := len(h.parts)
 	for i := range h.parts {
@@ -54,22 +53,22 @@ func (h *reservation) units() int {
 	return n
 }
 
-// bytes is what a reservation counts for in the budget.
+// bytes returns the cost against the budget.
 func (h *reservation) bytes() int { return reservationBytes + h.units()*reservedUnitBytes }
 
-// reservations are all reservations and their sums. Guarded by meta, as campaigns are. Only
-// the reservations themselves are in a snapshot; the sums are made again from them.
+// reservations holds all reservations and their totals, guarded by meta. Totals are rebuilt on
+// restore.
 type reservations struct {
 	byName map[coupon.Hash]*reservation
 	queue  reservationQueue
 	units  int
 
-	uses     map[uint32]int64 // of a code, by its place
-	credits  map[uint32]int64 // of a card, by its place
+	uses     map[uint32]int64 // by code location
+	credits  map[uint32]int64 // by code location
 	byPerson map[personUse]int64
 	meters   map[coupon.Hash]int64        // and campaigns' own counters, see campaignMeter and addMeter
-	carried  map[coupon.Hash]int64        // what a sum of meters has beyond 63 bits
-	sessions map[coupon.ID][]*reservation // open, by customer, in no order that means anything
+	carried  map[coupon.Hash]int64        // overflow of meters beyond 63 bits
+	sessions map[coupon.ID][]*reservation // by customer, unordered
 }
 
 type personUse struct {
@@ -82,7 +81,7 @@ func newReservations() reservations {
 		byPerson: map[personUse]int64{}, meters: map[coupon.Hash]int64{}, carried: map[coupon.Hash]int64{}, sessions: map[coupon.ID][]*reservation{}}
 }
 
-// add makes h the reservation of its name. There is none of that name.
+// add inserts h, whose name must be unused.
 func (x *reservations) add(h *reservation) {
 	x.byName[h.name] = h
 	heap.Push(&x.queue, h)
@@ -105,7 +104,7 @@ func (x *reservations) remove(h *reservation) {
 	}
 }
 
-// next is when the first reservation ends.
+// next returns the earliest expiration.
 func (x *reservations) next() int64 {
 	if len(x.queue) == 0 {
 		return AlwaysUntil
@@ -126,8 +125,8 @@ func (x *reservations) count(h *reservation, sign int64) {
 	}
 }
 
-// addMeter adds to what is reserved under a name. A thousand of the largest amounts are more
-// than an int64 has: what they come to must be exact still when most of them are gone.
+// addMeter adjusts a reserved total. A thousand maximal amounts overflow int64, so a carry keeps it
+// exact.
 func (x *reservations) addMeter(name coupon.Hash, by int64) {
 	sum := x.meters[name] + by
 	if sum < 0 {
@@ -141,11 +140,9 @@ func (x *reservations) addMeter(name coupon.Hash, by int64) {
 	addTo(x.meters, name, sum-x.meters[name])
 }
 
-// reservedSumMax stands for every sum from there on: above every limit, and with room to add
-// what was used.
+// reservedSumMax caps reported totals. It exceeds every limit, yet adding usage cannot overflow.
 const reservedSumMax = int64(1) << 62
 
-// meter is what is reserved under a name.
 func (x *reservations) meter(name coupon.Hash) int64 {
 	if len(x.carried) > 0 && x.carried[name] != 0 {
 		return reservedSumMax
@@ -168,7 +165,7 @@ func (h *reservation) eachMeter(p *reservedPart, f func(name coupon.Hash, amount
 	}
 }
 
-// reserved is what the reservation has of a limit for one code; -1 for nothing, and for no reservation.
+// reserved returns the amount of a limit reserved for p, or -1. The receiver may be nil.
 func (h *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
 	if h == nil {
 		return -1
@@ -183,7 +180,7 @@ func (h *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
 	return -1
 }
 
-// addTo keeps only sums that are not zero, so that a map is as large as what is reserved.
+// addTo adjusts m[k] and deletes it at zero.
 func addTo[K comparable](m map[K]int64, k K, by int64) {
 	if v := m[k] + by; v != 0 {
 		m[k] = v
@@ -192,7 +189,7 @@ func addTo[K comparable](m map[K]int64, k K, by int64) {
 	}
 }
 
-// without is the reservation less some of its parts; nil when none of them is in it, or nothing else is.
+// without returns a copy without the matching parts, or nil if none or all match.
 func (h *reservation) without(goes func(reservedPart) bool) (rest *reservation, found bool) {
 	parts := slices.DeleteFunc(slices.Clone(h.parts), goes)
 	if found = len(parts) < len(h.parts); !found || len(parts) == 0 {
@@ -201,8 +198,8 @@ func (h *reservation) without(goes func(reservedPart) bool) (rest *reservation, 
 	return &reservation{name: h.name, until: h.until, customer: h.customer, paying: h.paying, parts: parts}, true
 }
 
-// reservationQueue is a heap: the first reservation ends first. The order is total, so that the reservations
-// of one instant go in the same order on every replica.
+// reservationQueue is a min-heap by expiration. The order is total, so all replicas break ties
+// alike.
 type reservationQueue []*reservation
 
 func (q reservationQueue) Len() int           { return len(q) }

@@ -7,8 +7,7 @@ import "github.com/scrip-engine/scrip/internal/arena"
 // afford, and a chunk list at 4 bytes per 32 rows.
 const rowsPerChunk = 32
 
-// rows is an append-only vector of fixed-size rows that never move. Row i is
-// the i-th that was appended: that ordinal is its name for ever.
+// rows is an append-only vector of fixed-size rows with stable addresses and ordinals.
 type rows struct {
 	chunks []arena.Ref
 	n      uint32
@@ -31,17 +30,16 @@ func (t *rows) add(a *arena.Arena, size int) (uint32, []byte) {
 	return i, t.at(a, i, size)
 }
 
-// window is a vector of rows that gives back its oldest ones, in whole chunks. A
-// row keeps its ordinal.
+// window is a vector that can free its oldest chunks. Ordinals are stable.
 type window struct {
 	rows  rows   // those from first on
-	first uint64 // rows given back, a multiple of rowsPerChunk
+	first uint64 // rows freed, a multiple of rowsPerChunk
 }
 
 // len counts the rows that were ever appended.
 func (w *window) len() uint64 { return w.first + uint64(w.rows.n) }
 
-// at returns row i, which was not given back.
+// at returns row i, which must not be freed.
 func (w *window) at(a *arena.Arena, i uint64, size int) []byte {
 	return w.rows.at(a, uint32(i-w.first), size)
 }
@@ -51,8 +49,7 @@ func (w *window) add(a *arena.Arena, size int) []byte {
 	return row
 }
 
-// skip makes an empty window begin behind n rows that it never held. The first of
-// them that share a chunk with row n stay as zeros.
+// skip starts an empty window at row n, padding its first chunk with zeros.
 func (w *window) skip(a *arena.Arena, n uint64, size int) {
 	w.first = n / rowsPerChunk * rowsPerChunk
 	for w.len() < n {
@@ -60,7 +57,7 @@ func (w *window) skip(a *arena.Arena, n uint64, size int) {
 	}
 }
 
-// drop gives back the chunks that lie wholly before row upTo.
+// drop frees the chunks entirely before row upTo.
 func (w *window) drop(a *arena.Arena, upTo uint64, size int) {
 	for w.first+rowsPerChunk <= upTo && w.rows.n >= rowsPerChunk {
 		a.Free(w.rows.chunks[0], rowsPerChunk*size)
@@ -70,8 +67,7 @@ func (w *window) drop(a *arena.Arena, upTo uint64, size int) {
 	}
 }
 
-// textChunkBytes is the size of a chunk of a slot's code texts. A text lies
-// whole in one chunk; 512 bytes of text and two of length always fit.
+// textChunkBytes fits the longest text, 512 bytes plus two of length. Texts never span chunks.
 const textChunkBytes = 1024
 
 // texts is an append-only store of short byte strings that never change.

@@ -7,19 +7,17 @@ import (
 	"github.com/scrip-engine/scrip/internal/arena"
 )
 
-// The tables lie in several shards of memory. A slot belongs to the one that its lowest
-// bits name, and everything of the slot lies there. Records lie in all of them in turn. So one
-// state may be larger than what an arena can address.
+// State is spread over several arenas, so it can exceed the address range of one. A slot's low bits
+// select its arena, and records are distributed round-robin.
 //
-// How many there are is a node's own: no answer, snapshot or digest depends on it (S14).
+// The number of arenas is node-local and unobservable (S14).
 
 const (
-	// shardsLeast is the usual number: one arena has room for 64 GiB, and each takes some memory before it holds anything.
+	// shardsLeast balances capacity, 64 GiB per arena, against each arena's fixed overhead.
 	shardsLeast = 4
 	shardsMax   = 64
 )
 
-// openShards takes empty memory for all tables.
 func (s *Shard) openShards() {
 	n := s.cfg.Shards
 	if n <= 0 {
@@ -42,10 +40,8 @@ func (s *Shard) closeShards() {
 	}
 }
 
-// memoryOf is where the tables of a slot lie.
 func (s *Shard) memoryOf(slot uint16) *arena.Arena { return s.slots[slot].a }
 
-// sizes sums up what the shards hold, and what they took from the system.
 func (s *Shard) sizes() (used, mapped int64) {
 	for _, a := range s.shards {
 		used += a.Used()
@@ -54,7 +50,7 @@ func (s *Shard) sizes() (used, mapped int64) {
 	return used, mapped
 }
 
-// starved reports that the system refuses memory to a shard.
+// starved reports whether the system has denied memory to any arena.
 func (s *Shard) starved() bool {
 	for _, a := range s.shards {
 		if a.Starved() {
@@ -64,4 +60,4 @@ func (s *Shard) starved() bool {
 	return false
 }
 
-var _ = [1]struct{}{}[coupon.Slots%shardsMax] // every shard has as many slots
+var _ = [1]struct{}{}[coupon.Slots%shardsMax] // slots must divide evenly among arenas

@@ -6,28 +6,26 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Terms that were changed. The discount and the limits of a code may change after it was
-// redeemed, and what was redeemed keeps the terms of then. So the extra block of such a code
-// has a past behind its byte fields, little-endian:
+// past holds a code's earlier discounts and limits, which still apply to its earlier redemptions.
+// It follows the blobs of the extra block, little-endian:
 //
-//	0 changed u64    the journal record of the newest change
-//	8 counted u64    the first record of a use that counts for its customer; 0: none does
+//	0 changed u64   sequence of the last change
+//	8 counted u64   first sequence counted per customer; 0 for none
 //
-// and then, newest first, what the code said up to each change: until u64 (the record of the
-// change), mask u16, limit varint, per customer varint, discount.
+// Entries follow, newest first: until u64 (sequence of the change), mask u16, limit varint, per
+// customer varint, discount.
 type past []byte
 
 const (
 	pastFixedBytes = 16
-	// pastBytesMax bounds what a code remembers: some hundred changes, and never fewer than
-	// three. What is older is told as the oldest that is known.
+	// pastBytesMax fits a few hundred changes, and always at least three. Older records get the
+	// oldest retained terms.
 	pastBytesMax = 4 * discountBytesMax
 
-	// specPast marks extra blocks with a past. It is in no command.
+	// specPast flags an extra block with a terms history. It is never in a command.
 	specPast SpecMask = 1 << 15
 
-	// Terms are the fields that say what a code gives, and how often. Changing them needs
-	// Update.Terms.
+	// Terms is the mask of a code's discount and limits. Changing them requires Update.Terms.
 	Terms = SpecLimit | SpecPerCustomer | SpecDiscount
 )
 
@@ -45,7 +43,7 @@ func (p past) counted() uint64 {
 	return binary.LittleEndian.Uint64(p[8:])
 }
 
-// with returns the past of a code whose terms were those of was up to the record seq.
+// with returns a copy of p with a new entry for the terms in effect until seq.
 func (p past) with(was *Spec, seq, counted uint64) past {
 	le := binary.LittleEndian
 	out := le.AppendUint64(make(past, 0, len(p)+64), seq)
@@ -69,7 +67,6 @@ func (p past) with(was *Spec, seq, counted uint64) past {
 	return out
 }
 
-// heldUntil is one entry of a past.
 type heldUntil struct {
 	until uint64
 	terms Spec
@@ -87,7 +84,6 @@ func (p past) entry() (e heldUntil, rest past, ok bool) {
 	return e, p[len(p)-c.Len():], true
 }
 
-// sound reports whether a past from a snapshot can be read.
 func (p past) sound() bool {
 	ok := len(p) > pastFixedBytes && len(p) <= pastBytesMax
 	for rest := p[min(len(p), pastFixedBytes):]; ok && len(rest) > 0; {
@@ -96,7 +92,7 @@ func (p past) sound() bool {
 	return ok
 }
 
-// applyPast reads what Apply needs of a past. campaign is what counts says of the campaign.
+// applyPast loads p into v. campaign is the campaign's countedFrom.
 func (v *CodeView) applyPast(p past, campaign uint64) {
 	v.past, v.Terms, v.counted = p, uint32(p.changed()), p.counted()
 	if campaign != 0 && (v.counted == 0 || campaign < v.counted) {
@@ -104,11 +100,10 @@ func (v *CodeView) applyPast(p past, campaign uint64) {
 	}
 }
 
-// At sets the terms of the view back to those that the code itself had when the record seq
-// was written, and reports whether they were others. What the mask does not have, the
-// campaign said.
+// At rewinds v to the code's own terms as of record seq and reports whether they have changed
+// since. Fields absent from Mask came from the campaign.
 func (v *CodeView) At(seq uint64) bool {
-	if len(v.past) == 0 || seq == 0 || seq > v.past.changed() { // 0: of what is only tried
+	if len(v.past) == 0 || seq == 0 || seq > v.past.changed() { // 0 is a dry run
 		return false
 	}
 	var then Spec
@@ -127,11 +122,11 @@ func (v *CodeView) At(seq uint64) bool {
 	return true
 }
 
-// counts reports whether a use counts for its customer. It goes on when the limit by customer
-// is taken away, so that a later one knows what was used meanwhile.
+// counts reports whether uses are counted per customer. Counting continues after the limit is
+// removed, so that a later limit includes them.
 func (v *CodeView) counts() bool { return v.PerCustomer > 0 || v.counted != 0 }
 
-// counted reports whether a redemption counted for its customer.
+// countedThen reports whether red was counted for its customer.
 func (v *CodeView) countedThen(red *Record) bool {
 	if v.counted == 0 {
 		return v.PerCustomer > 0
@@ -139,8 +134,8 @@ func (v *CodeView) countedThen(red *Record) bool {
 	return red.Seq >= v.counted
 }
 
-// countedFrom is the first record that counts for its customer when a limit by customer is
-// changed to perCustomer by the next record; 0 for none.
+// countedFrom returns the first record counted per customer after record next changes that limit,
+// or 0.
 func countedFrom(was int64, counted uint64, perCustomer int64, next uint64) uint64 {
 	switch {
 	case counted != 0:
@@ -153,9 +148,7 @@ func countedFrom(was int64, counted uint64, perCustomer int64, next uint64) uint
 	return 0
 }
 
-// outdated reports whether a redemption was evaluated under other terms than the code has
-// (P7), or rests on a record of it that has changed. Codes whose terms never changed have
-// no version of them.
+// outdated reports whether the terms (P7) or version that p was evaluated against have changed.
 func (p *Part) outdated(v *CodeView) bool {
 	switch p.BasisMask &^ BasisOpen {
 	case 0:
@@ -166,17 +159,17 @@ func (p *Part) outdated(v *CodeView) bool {
 	return p.BasisVersion != v.Version
 }
 
-// BasisTerms is the BasisMask of a redemption that rests on the terms of a code, and on
-// nothing else of it: BasisVersion is their version, CodeView.Terms. Every other one but 0
-// rests on CodeView.Version, which each change and each use raises.
+// BasisTerms is the BasisMask of a redemption that depends only on the code's terms; BasisVersion
+// is then CodeView.Terms. Other nonzero masks use CodeView.Version, which every change and use
+// increments.
 const BasisTerms uint32 = 1 << 1
 
-// BasisOpen may stand beside each BasisMask: the redemption does not rest on who holds the code, since its project
-// lets anybody redeem a code that was published. A code with SpecHolderOnly stays its holder's.
+// BasisOpen can be combined with any BasisMask to let anyone redeem a published code, unless it has
+// SpecHolderOnly.
 const BasisOpen uint32 = 1 << 2
 
-// changeTerms makes the past of a code whose terms an update changes. v shows the code
-// before, sp what it says of itself; the update is written by the next record.
+// changeTerms adds the current terms to sp's history. v and sp precede the update, which must be
+// the next record.
 func (s *Shard) changeTerms(v *CodeView, sp *Spec, q *Update) {
 	perCustomer := v.PerCustomer
 	if q.Set.has(SpecPerCustomer) {
@@ -193,7 +186,7 @@ func (s *Shard) changeTerms(v *CodeView, sp *Spec, q *Update) {
 	sp.Mask |= specPast
 }
 
-// revise takes over what a campaign says of its codes since the fence.
+// revise applies the campaign terms carried by a fence.
 func (c *campaignState) revise(q *Fence, next uint64) {
 	if !q.Terms || q.Index < c.fence {
 		return
@@ -204,6 +197,5 @@ func (c *campaignState) revise(q *Fence, next uint64) {
 	c.Limit, c.PerCustomer, c.Gift = q.Limit, q.PerCustomer, q.Gift
 }
 
-// lasting is the time of a change of terms, which no other change of the code has: whoever
-// read the code before knows by it.
+// lasting returns a strictly increasing update time, so that it can serve as a version.
 func lasting(now, updated int64) int64 { return max(now, min(updated+1, coupon.IntMax)) }

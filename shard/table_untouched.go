@@ -2,14 +2,12 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// A code that nobody has used leaves nothing behind that a customer could ask for again. So its
-// text is free as soon as it is deleted, and an import of such codes can be undone. What is left
-// is the key of its creation, whose retry must not make the code a second time (P3): its way
-// leads from the key alone, and the text tells which creation is meant.
+// The text of an unused code can be reused as soon as it is deleted, which makes imports
+// reversible. A retry of its creation must still not recreate it (P3), so that receipt is indexed
+// by key alone and matched by text.
 
-// untouched returns OK for a code that nobody has redeemed or holds, that no session has reserved
-// and whose money nobody has moved since it was issued; else what stands in the way. v shows it.
-// The stripe is held.
+// untouched returns OK if code v is unreserved and was not redeemed, assigned or adjusted after
+// creation, and otherwise the reason. The stripe must be held.
 func (s *Shard) untouched(slot uint16, ordinal uint32, row codeRow, v *CodeView) coupon.Outcome {
 	changes := row.version() - 1
 	if row.has(flagDead) {
@@ -17,7 +15,7 @@ func (s *Shard) untouched(slot uint16, ordinal uint32, row codeRow, v *CodeView)
 	}
 	recent := s.time.Load() < v.Created+coupon.KeyMemoryMillis // then every record since is in memory, or was archived early
 	switch {
-	case v.Holder != (coupon.ID{}) && changes > 0: // else the code was made for its holder, who did nothing
+	case v.Holder != (coupon.ID{}) && changes > 0: // a holder set at creation does not count
 		return coupon.NotTheHolder
 	case s.reservations.uses[packPlace(slot, ordinal)] > 0:
 		return coupon.LockedBySession
@@ -54,7 +52,7 @@ func (s *Shard) untouched(slot uint16, ordinal uint32, row codeRow, v *CodeView)
 	return coupon.QuantityExceeded
 }
 
-// IsTextFree reports whether a new code may have the text that q names. l is memory to write into.
+// IsTextFree reports whether q's text is available for a new code. l is scratch space.
 func (s *Shard) IsTextFree(q *Query, l *Look) bool {
 	slot := q.Hash.Slot()
 	p := s.rlock(slot)
@@ -65,8 +63,8 @@ func (s *Shard) IsTextFree(q *Query, l *Look) bool {
 	return !there || s.mayIssue(slot, ordinal, s.codeRow(slot, ordinal), true, &l.View) == coupon.OK
 }
 
-// rememberCreation keeps the way to the record that issued a code, for when another one has its
-// text. The stripe is held.
+// rememberCreation indexes a code's creation receipt so that it survives reuse of the text. The
+// stripe must be held.
 func (s *Shard) rememberCreation(slot uint16, row codeRow) {
 	f := s.journal.read(s.issueAt(row.issue()).seq())
 	if f == nil || f.kind() != KindCreate || f.key().IsZero() {
@@ -78,8 +76,7 @@ func (s *Shard) rememberCreation(slot uint16, row codeRow) {
 	}
 }
 
-// receiptOfText is the record that issued a code with the text under the key, if the code is gone
-// and somebody else's has its text.
+// receiptOfText returns the creation receipt of a deleted code whose text was reused.
 func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coupon.CodeRules, folded []byte, key coupon.Hash, scratch *[]byte) front {
 	if key.IsZero() {
 		return nil
@@ -96,7 +93,7 @@ func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coup
 	return found
 }
 
-// creationAnchor is the anchor of all creations: who retries one knows the text alone.
+// creationAnchor is constant because a retry has only the text.
 const creationAnchor = 0
 
 func (s *Shard) ended(campaign uint32) bool {

@@ -1,16 +1,10 @@
-// Package sinks hands events over to the queues of a shop, and reads commands from them. It keeps nothing: engine/internal/events
-// has the place up to which a queue has come, and tries again.
-//
-//	sink.go      what a queue is, the systems that there are, and how one is opened
-//	source.go    the other way: what comes from a queue
-//	nats.go      NATS JetStream; nats_source.go reads it
-//	tables.go    the tables that a database gets in place of messages; postgres.go writes them
-//	rabbitmq.go  RabbitMQ; rabbitmq_source.go reads it
-//	kafka.go     Kafka; kafka_source.go reads it
+// Package sinks publishes events to NATS JetStream, RabbitMQ and Kafka, reads commands from them,
+// and replicates tables to PostgreSQL. It is stateless: engine/internal/events tracks positions and
+// retries.
 //
 // # Pipelining
 //
-// The sinks that Open returns also have this method (nats_batch.go, rabbitmq_batch.go, kafka.go):
+// The sinks that Open returns also have this method:
 //
 //	PublishBatch(ctx context.Context, batch []*Message, confirmed []bool, mayReorder bool) error
 //
@@ -21,9 +15,11 @@
 //
 // # Invariants
 //
-//   - SK1 Publish returns nil only if the queue has the message for good, on as many disks as it was told.
-//   - SK2 A message that comes twice has the same id. Where a queue knows ids, it takes it once.
-//   - SK3 Nothing connects to an address that Dial refuses, whatever a name or another server of the queue says.
-//   - SK4 Tables and the place up to which they are complete change together.
-//   - SK5 What a source has read, and nobody has called done, comes again, in its order.
+//   - SK1 Publish returns nil only once the broker has stored the message durably, with its
+//     configured replication.
+//   - SK2 A redelivered message keeps its ID, so brokers that deduplicate store it once.
+//   - SK3 No connection is made to an address that Dial rejects, even through DNS or broker
+//     discovery.
+//   - SK4 Tables and their position are updated atomically.
+//   - SK5 Messages received but not acknowledged with Done are redelivered in order.
 package sinks

@@ -16,12 +16,12 @@ import (
 	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
-// kafkaSink publishes to a topic. All replicas that are in step have a record before it counts, which is what the library
-// asks for if nobody says otherwise.
+// kafkaSink publishes to a topic. By the client's default, all in-sync replicas acknowledge each
+// record.
 type kafkaSink struct {
 	client *kgo.Client
 	topic  string
-	// alone is locked for a record that must have no other beside it, and read-locked for all others.
+	// alone is write-locked to send a record in its own batch, and read-locked otherwise.
 	alone sync.RWMutex
 }
 
@@ -40,7 +40,7 @@ func openKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer
 	return k, nil
 }
 
-// loginKafka logs in by the first way that both the server and the user have, and returns that for another connection.
+// loginKafka tries each SASL mechanism and returns the successful options for reuse.
 func loginKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (*kgo.Client, []kgo.Opt, error) {
 	ways := [][]kgo.Opt{nil}
 	if s.User != "" || s.Secret != "" {
@@ -54,7 +54,7 @@ func loginKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Diale
 		if err == nil {
 			return client, way, nil
 		}
-		if !errors.Is(failed, kerr.SaslAuthenticationFailed) { // which says more than that there is no other way
+		if !errors.Is(failed, kerr.SaslAuthenticationFailed) { // keep the more informative error
 			failed = err
 		}
 	}
@@ -63,11 +63,11 @@ func loginKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Diale
 
 func connectKafka(ctx context.Context, to *url.URL, dialer *net.Dialer, options []kgo.Opt) (*kgo.Client, error) {
 	dial := dialer.DialContext
-	if to.Scheme == "kafkas" { // it checks the certificates of the servers that the first one names, too
+	if to.Scheme == "kafkas" { // also verifies discovered brokers
 		dial = (&tls.Dialer{NetDialer: dialer, Config: &tls.Config{MinVersion: tls.VersionTLS12}}).DialContext
 	}
 	client, err := kgo.NewClient(append(options, kgo.SeedBrokers(to.Host), kgo.Dialer(dial), kgo.ClientID("scrip"), kgo.DisableClientMetrics(),
-		kgo.ProducerLinger(0), kgo.ProducerBatchCompression(kgo.NoCompression()))...) // every reader understands what is not compressed
+		kgo.ProducerLinger(0), kgo.ProducerBatchCompression(kgo.NoCompression()))...) // compatible with every consumer
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func (k *kafkaSink) findTopic(ctx context.Context) error {
 	return err
 }
 
-// describeTopic asks at once. The library asks several times, with pauses, before it says that there is none.
+// describeTopic requests metadata directly, avoiding the client's retries for a missing topic.
 func describeTopic(ctx context.Context, client *kgo.Client, name string) (topic *kmsg.MetadataResponseTopic, cluster string, err error) {
 	one := kmsg.NewMetadataRequestTopic()
 	one.Topic = &name
@@ -121,7 +121,7 @@ func (k *kafkaSink) Publish(ctx context.Context, m *Message) error {
 	if !errors.Is(err, kerr.MessageTooLarge) {
 		return k.why(err)
 	}
-	// The server refuses records that came together, even if only one is too large.
+	// One oversized record fails its whole batch, so retry alone.
 	k.alone.Lock()
 	defer k.alone.Unlock()
 	if err = k.produce(ctx, m); errors.Is(err, kerr.MessageTooLarge) {

@@ -17,20 +17,21 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// kafkaSource reads all partitions of a topic. It belongs to no group: the place says how far each partition is.
+// kafkaSource reads all partitions of a topic without a consumer group. Its position holds the
+// offsets.
 type kafkaSource struct {
 	client *kgo.Client
 	topic  string
-	id     string          // of the topic: one that is made anew has another, unless its brokers are too old to say
-	at     string          // the address, for brokers that do not even name their cluster
-	next   map[int32]int64 // for each partition, the offset behind what has come
-	reads  map[int32]bool  // the partitions that are read
-	looked time.Time       // when partitions were counted
+	id     string          // topic ID; changes on recreation, except with old brokers
+	at     string          // fallback for brokers without a cluster ID
+	next   map[int32]int64 // next offset per partition
+	reads  map[int32]bool  // partitions being consumed
+	looked time.Time       // last partition refresh
 	ends   map[int32]int64 // the high watermark of each partition at its last fetch
 	gaps
 }
 
-// kafkaLook is how soon partitions are read that a topic gets later.
+// kafkaLook is the polling interval for new partitions.
 const kafkaLook = time.Minute
 
 func readKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer, from From) (Source, error) {
@@ -47,7 +48,8 @@ func readKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer
 		return nil, err
 	}
 	k.goOn(from.Place)
-	k.client, err = connectKafka(ctx, to, dialer, append(slices.Clone(login), kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.FetchMaxBytes(receiveBytes), // of each broker
+	// per broker
+	k.client, err = connectKafka(ctx, to, dialer, append(slices.Clone(login), kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.FetchMaxBytes(receiveBytes),
 		kgo.ConsumePartitions(k.begin(partitions))))
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
@@ -55,7 +57,6 @@ func readKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer
 	return k, nil
 }
 
-// partitions asks which there are.
 func (k *kafkaSource) partitions(ctx context.Context, client *kgo.Client) (all []int32, err error) {
 	k.looked = time.Now()
 	topic, cluster, err := describeTopic(ctx, client, k.topic)
@@ -71,7 +72,7 @@ func (k *kafkaSource) partitions(ctx context.Context, client *kgo.Client) (all [
 	return all, nil
 }
 
-// begin says where each partition begins that is not read yet.
+// begin marks new partitions as consumed and returns their start offsets.
 func (k *kafkaSource) begin(partitions []int32) map[string]map[int32]kgo.Offset {
 	all := map[int32]kgo.Offset{}
 	for _, p := range partitions {
@@ -86,7 +87,7 @@ func (k *kafkaSource) begin(partitions []int32) map[string]map[int32]kgo.Offset 
 	return map[string]map[int32]kgo.Offset{k.topic: all}
 }
 
-// goOn reads a place, as text has it: the topic, and the next offset of each partition.
+// goOn restores offsets from a position, unless it is for another topic ID.
 func (k *kafkaSource) goOn(place string) {
 	id, offsets, _ := strings.Cut(place, " ")
 	if id != k.id {
@@ -157,7 +158,6 @@ func (k *kafkaSource) Backlog(context.Context) (unread int64, err error) {
 	return unread, nil
 }
 
-// findMore adds partitions that the topic has got since.
 func (k *kafkaSource) findMore(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, connectMax)
 	defer cancel()
@@ -167,7 +167,7 @@ func (k *kafkaSource) findMore(ctx context.Context) error {
 		return err
 	}
 	if id != k.id {
-		return fmt.Errorf("the topic %s was recreated", k.topic) // the next connection begins with it
+		return fmt.Errorf("the topic %s was recreated", k.topic) // the next connection starts over
 	}
 	k.client.AddConsumePartitions(k.begin(partitions))
 	return nil

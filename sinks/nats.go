@@ -14,7 +14,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// natsSink publishes to the streams of JetStream that take its subjects.
+// natsSink publishes to JetStream.
 type natsSink struct {
 	conn    *nats.Conn
 	js      jetstream.JetStream
@@ -26,7 +26,7 @@ type natsSink struct {
 	closed       chan nats.Status
 }
 
-// connectMax bounds the time until a queue has answered.
+// connectMax bounds connection setup and control requests.
 const connectMax = 10 * time.Second
 
 func openNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (Sink, error) {
@@ -59,7 +59,7 @@ func connectNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dial
 	return conn, js, nil
 }
 
-// dialing ends with the context, which the library does not know.
+// dialing adds context cancellation, which the client lacks.
 type dialing struct {
 	ctx    context.Context
 	dialer *net.Dialer

@@ -15,14 +15,14 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// natsSource reads the messages with a subject from the stream that has them.
+// natsSource reads one subject from its stream.
 type natsSource struct {
 	conn     *nats.Conn
 	in       jetstream.Stream
 	consumer jetstream.Consumer
-	stream   string          // its name, and when it was made: sequences begin anew with another one
-	open     []jetstream.Msg // that are not done with
-	newest   uint64          // what the consumer has counted up to the newest message that has come
+	stream   string          // name and creation time; sequences restart on recreation
+	open     []jetstream.Msg // unacknowledged
+	newest   uint64          // consumer sequence of the last message received
 	unread   uint64          // messages after the newest received
 
 	gaps
@@ -32,19 +32,19 @@ type natsSource struct {
 	expected   uint64 // the next stream sequence; 0 if unknown
 }
 
-// errGap is for messages that were sent to nobody, or to a node that has read here before: they come to who begins anew.
+// errGap means that deliveries were lost or went to a previous reader. Reconnecting redelivers
+// them.
 var errGap = errors.New("messages from the consumer were missed: rereading them")
 
 const (
-	// natsIdle is how long a consumer lasts that nobody reads: the next one begins where we say. Until then nobody else can
-	// read a work queue.
+	// natsIdle is the lifetime of an idle consumer, which blocks other readers of a work queue.
 	natsIdle = 5 * time.Minute
-	// natsAnswer is after how long a stream sends a message again that was not confirmed: longer than we ever take, as
-	// nothing may come out of turn. Who goes on after a crash does not wait for it.
-	natsAnswer = time.Hour
-	// natsFarewell is how long the server may take to end a consumer.
+	// natsAnswer exceeds any processing time, since redelivery would reorder messages. Crash
+	// recovery does not wait for it.
+	natsAnswer   = time.Hour
 	natsFarewell = time.Second
-	// receiveWait is how long Receive waits for a message: then somebody looks whether the source is still wanted.
+	// receiveWait bounds the wait in Receive, so that the caller can check for configuration
+	// changes.
 	receiveWait = time.Second
 )
 
@@ -61,7 +61,7 @@ func readNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer,
 	return n, nil
 }
 
-// consume makes the consumer anew, so that it begins where we say, and nothing is on its way to who has read before.
+// consume recreates the consumer at the stored position, cutting off any previous reader.
 func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subject string, from From) error {
 	ctx, cancel := context.WithTimeout(ctx, connectMax)
 	defer cancel()
@@ -81,7 +81,7 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 	c := jetstream.ConsumerConfig{Durable: "scrip-" + from.Name, Description: "Scrip takes commands from here",
 		FilterSubject: subject, AckPolicy: jetstream.AckExplicitPolicy, AckWait: natsAnswer, MaxAckPending: -1, InactiveThreshold: natsIdle}
 	switch info.Config.Retention {
-	case jetstream.InterestPolicy: // without a consumer for a moment it would lose messages
+	case jetstream.InterestPolicy: // would lose messages while there is no consumer
 		return fmt.Errorf("the stream %s uses interest retention: use limits or workqueue", name)
 	case jetstream.LimitsPolicy:
 		n.contiguous = slices.Equal(info.Config.Subjects, []string{subject})
@@ -121,7 +121,7 @@ func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err
 		return nil
 	}
 	for more := true; more && len(all) < most && size < receiveBytes; {
-		// Only a number can be asked for: so many have room, however large they are.
+		// Fetches are limited by count, so assume the maximum message size.
 		ask, had := min(most-len(all), max(1, (receiveBytes-size)/largest)), len(all)
 		got, err := n.consumer.FetchNoWait(ask)
 		if err != nil {
@@ -173,7 +173,8 @@ func (n *natsSource) Done(ctx context.Context) (place string, err error) {
 	return n.stream + strconv.FormatUint(at.Sequence.Stream, 10), n.conn.FlushWithContext(ctx)
 }
 
-// Close ends the consumer, too: what it did not confirm is for the next one. Another node may have made one with that name since.
+// Close also deletes the consumer, unless another node has recreated it. Unacknowledged messages go
+// to the next one.
 func (n *natsSource) Close() {
 	defer n.conn.Close()
 	if n.consumer == nil {
@@ -183,6 +184,6 @@ func (n *natsSource) Close() {
 	defer cancel()
 	own := n.consumer.CachedInfo()
 	if now, err := n.in.Consumer(ctx, own.Name); err == nil && now.CachedInfo().Created.Equal(own.Created) {
-		_ = n.in.DeleteConsumer(ctx, own.Name) // else it ends by itself
+		_ = n.in.DeleteConsumer(ctx, own.Name) // otherwise it expires
 	}
 }

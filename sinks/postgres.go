@@ -16,19 +16,18 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// postgres has the tables of one sink in a schema of their own. Where they have come is written with the rows, in one
-// transaction: a database that was restored goes on from its own place, and of two nodes that believe to lead one writes.
+// postgres stores one sink's tables in a dedicated schema. The position commits with the rows, so a
+// restored database resumes correctly and only one of two competing leaders can write.
 type postgres struct {
 	conn   *pgx.Conn
-	schema string // as SQL has it, in quotation marks
+	schema string // quoted identifier
 	sink   string
 	place  string
 }
 
 var schemaName = regexp.MustCompile(`^[a-z_][a-z0-9_]{0,62}$`)
 
-// postgresConfig reads the address. Nothing of this machine is sent along: neither variables of the environment nor files with
-// passwords count.
+// postgresConfig parses the address, ignoring credentials in the environment and in password files.
 func postgresConfig(s *Settings) (config *pgx.ConnConfig, encrypted bool, err error) {
 	u, err := url.Parse(s.Address)
 	if err != nil || u.User != nil {
@@ -66,7 +65,8 @@ func openPostgres(ctx context.Context, s *Settings, sink string, dial Dial) (Tab
 		return nil, fmt.Errorf("the address %w", err)
 	}
 	config.DialFunc = dial(encrypted).DialContext
-	config.LookupFunc = func(_ context.Context, host string) ([]string, error) { return []string{host}, nil } // the dialer knows which of its addresses events may go to
+	// the dialer resolves and filters addresses
+	config.LookupFunc = func(_ context.Context, host string) ([]string, error) { return []string{host}, nil }
 	conn, err := pgx.ConnectConfig(ctx, config)
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
@@ -84,10 +84,10 @@ func (p *postgres) Place() string { return p.place }
 func (p *postgres) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), connectMax)
 	defer cancel()
-	_ = p.conn.Close(ctx) // what was committed is there
+	_ = p.conn.Close(ctx) // commits are unaffected
 }
 
-// migrate makes what is missing, and finds out how far the tables have come.
+// migrate creates missing tables and columns and loads the position.
 func (p *postgres) migrate(ctx context.Context, schema string) error {
 	return pgx.BeginFunc(ctx, p.conn, func(tx pgx.Tx) error {
 		run := func(sql string, args ...any) error {
@@ -97,7 +97,7 @@ func (p *postgres) migrate(ctx context.Context, schema string) error {
 		if err := run(`SELECT pg_advisory_xact_lock(hashtextextended('scrip ' || $1, 0))`, schema); err != nil {
 			return err
 		}
-		var there bool // who may not make schemas can be given one
+		var there bool // the user may lack permission to create schemas
 		if err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM pg_namespace WHERE nspname = $1)`, schema).Scan(&there); err != nil {
 			return err
 		}
@@ -134,7 +134,7 @@ func (p *postgres) migrate(ctx context.Context, schema string) error {
 	})
 }
 
-// make are the statements that make a table, or add what it lacks.
+// make returns statements that create or extend a table.
 func (p *postgres) make(t *table) (sql []string) {
 	name := p.schema + "." + t.name
 	sql = append(sql, fmt.Sprintf(`CREATE TABLE IF NOT EXISTS %s (%s %s PRIMARY KEY)`, name, t.columns[0].name, t.columns[0].kind))
@@ -147,7 +147,7 @@ func (p *postgres) make(t *table) (sql []string) {
 	return sql
 }
 
-// write is the statement that writes rows, which come as one JSON array.
+// write returns the statement that upserts rows from a JSON array.
 func (p *postgres) write(t *table) string {
 	var set []string
 	for _, c := range t.columns[1:] {
@@ -215,7 +215,7 @@ func (p *postgres) empty(ctx context.Context, tx pgx.Tx) error {
 	return err
 }
 
-// end takes away what deleted campaigns and erased customers leave.
+// end applies campaign deletions and customer erasures.
 func (p *postgres) end(ctx context.Context, tx pgx.Tx, b *Batch) error {
 	run := func(ids []string, statements ...string) error {
 		for _, sql := range statements {
@@ -231,7 +231,7 @@ func (p *postgres) end(ctx context.Context, tx pgx.Tx, b *Batch) error {
 	if err := run(b.Ended, `UPDATE $schema.campaigns SET deleted = true WHERE id = ANY($1)`, `UPDATE $schema.codes SET deleted = true WHERE campaign_id = ANY($1)`); err != nil {
 		return err
 	}
-	// What she did before she was merged has the id of then.
+	// Rows from before a merge have the former customer IDs.
 	const her = `WITH RECURSIVE her(id) AS (SELECT unnest($1::text[]) UNION SELECT c.id FROM $schema.customers c JOIN her ON c.merged_into = her.id) `
 	return run(b.Erased, her+`UPDATE $schema.ledger SET reason = NULL WHERE code_id IN (SELECT id FROM $schema.codes WHERE customer_id IN (SELECT id FROM her))`,
 		her+`UPDATE $schema.codes SET metadata = NULL, customer_id = NULL WHERE customer_id IN (SELECT id FROM her)`,
@@ -239,7 +239,7 @@ func (p *postgres) end(ctx context.Context, tx pgx.Tx, b *Batch) error {
 		her+`DELETE FROM $schema.customers WHERE id IN (SELECT id FROM her)`)
 }
 
-// putRows writes the rows of a table at once. If the database will not have one of them, it writes each by itself.
+// putRows writes rows in bulk, falling back to one at a time if any is rejected.
 func (p *postgres) putRows(ctx context.Context, tx pgx.Tx, t *table, rows reflect.Value) (refused []RefusedRow, err error) {
 	if rows.Len() == 0 {
 		return nil, nil
@@ -297,7 +297,7 @@ func (p *postgres) putStorableColumns(ctx context.Context, tx pgx.Tx, t *table, 
 	return omitted, try(ctx, tx, p.write(t), []any{reduced.Interface()})
 }
 
-// try runs a statement in such a way that the transaction outlives its failure.
+// try runs a statement in a savepoint, so the transaction survives its failure.
 func try(ctx context.Context, tx pgx.Tx, sql string, rows any) error {
 	text, err := json.Marshal(rows)
 	if err != nil {
@@ -322,7 +322,7 @@ func isData(err error) bool {
 	return errors.As(err, new(*json.MarshalerError))
 }
 
-// storable leaves out what JSON may say and no text of PostgreSQL can have: the character 0.
+// storable removes escaped NUL characters, which PostgreSQL cannot store.
 func storable(text []byte) []byte {
 	const zero = `\u0000`
 	if !bytes.Contains(text, []byte(zero)) {
@@ -332,7 +332,7 @@ func storable(text []byte) []byte {
 	for len(text) > 0 {
 		n := 1
 		if text[0] == '\\' {
-			n = 2 // what is escaped stands for itself
+			n = 2 // skip the escaped character
 		}
 		if bytes.HasPrefix(text, []byte(zero)) {
 			text = text[len(zero):]

@@ -14,15 +14,15 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 )
 
-// rabbitSink publishes to an exchange. Each message on its way has a channel to itself: the server closes the channel of a
-// message that it refuses, and says on it what it could not route.
+// rabbitSink publishes to an exchange. Each Publish uses its own channel, because the broker
+// reports rejections and returns per channel.
 type rabbitSink struct {
 	conn     *amqp.Connection
 	socket   net.Conn
 	exchange string
-	channels chan *rabbitChannel // those that nobody uses; nil is one that has to be opened
+	channels chan *rabbitChannel // idle pool; nil entries are opened on demand
 	batch    *rabbitChannel      // used by PublishBatch
-	paused   context.Context     // ends when the server takes no messages, and says why
+	paused   context.Context     // canceled, with a cause, when the broker blocks or closes
 }
 
 type rabbitChannel struct {
@@ -32,12 +32,10 @@ type rabbitChannel struct {
 }
 
 const (
-	// rabbitChannels is how many messages may be on their way at once: as many as the engine hands over.
-	rabbitChannels = 128
-	// rabbitHeartbeat is after how long a silent connection is asked for a sign of life, as the library and the server do.
+	// rabbitChannels matches the engine's publishing concurrency.
+	rabbitChannels  = 128
 	rabbitHeartbeat = 10 * time.Second
-	// rabbitFarewell is how long the server may take to say goodbye.
-	rabbitFarewell = time.Second
+	rabbitFarewell  = time.Second
 )
 
 // connectRabbitMQ connects to the virtual host that the path names, or else to /.
@@ -48,19 +46,19 @@ func connectRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.
 	if err != nil {
 		return nil, nil, fmt.Errorf("connect: %w", err)
 	}
-	stop := context.AfterFunc(ctx, func() { _ = socket.Close() }) // the library does not know the context
+	stop := context.AfterFunc(ctx, func() { _ = socket.Close() }) // the client has no context support
 	defer stop()
 	if to.Scheme == "amqps" {
 		socket = tls.Client(socket, &tls.Config{ServerName: to.Hostname(), MinVersion: tls.VersionTLS12})
 	}
 	login := &amqp.PlainAuth{Username: s.User, Password: s.Secret}
 	if s.User == "" && s.Secret == "" {
-		login = &amqp.PlainAuth{Username: "guest", Password: "guest"} // as every client of RabbitMQ does
+		login = &amqp.PlainAuth{Username: "guest", Password: "guest"} // RabbitMQ's conventional default
 	}
 	conn, err := amqp.Open(socket, amqp.Config{SASL: []amqp.Authentication{login}, Vhost: cmp.Or(strings.TrimPrefix(to.Path, "/"), "/"),
 		Heartbeat: rabbitHeartbeat, Locale: "en_US", Properties: amqp.Table{"product": "Scrip", "connection_name": "scrip"}})
 	if err != nil {
-		_ = socket.Close() // the error says why
+		_ = socket.Close()
 		return nil, nil, fmt.Errorf("connect: %w", err)
 	}
 	return conn, socket, nil
@@ -145,20 +143,21 @@ func (r *rabbitSink) send(ch *rabbitChannel, m *Message) (*amqp.DeferredConfirma
 		MessageId: m.ID, Type: m.Type, Timestamp: m.At, Body: m.Body, ContentType: "application/json", DeliveryMode: amqp.Persistent})
 }
 
-// why says what a closed channel means for the message that was on it.
+// why converts a channel's close reason to an error for m.
 func (r *rabbitSink) why(reason *amqp.Error, m *Message) error {
 	switch {
 	case reason == nil:
 		return amqp.ErrClosed
 	case reason.Code == amqp.NotFound:
 		return fmt.Errorf("there is no exchange %s: create a topic exchange and bind a queue to it with the routing key #", r.exchange)
-	case reason.Code == amqp.ContentTooLarge, reason.Code == amqp.PreconditionFailed: // the size is the only thing about a message that it may not like
+	// size is the only precondition that can fail
+	case reason.Code == amqp.ContentTooLarge, reason.Code == amqp.PreconditionFailed:
 		return &Refusal{fmt.Sprintf("%d bytes exceeds the queue's message size limit", len(m.Body))}
 	}
 	return reason
 }
 
-// channel opens one on which the server confirms what it gets.
+// channel opens a channel in confirm mode.
 func (r *rabbitSink) channel(ctx context.Context, inFlight int) (*rabbitChannel, error) {
 	defer context.AfterFunc(ctx, r.cut)()
 	ch, err := r.conn.Channel()
@@ -172,9 +171,9 @@ func (r *rabbitSink) channel(ctx context.Context, inFlight int) (*rabbitChannel,
 	return &rabbitChannel{ch, ch.NotifyReturn(make(chan amqp.Return, inFlight)), ch.NotifyClose(make(chan *amqp.Error, 1))}, nil
 }
 
-// cut ends what waits for a server that reads nothing. The library does not know the context.
+// cut unblocks pending I/O, since the client has no context support.
 func (r *rabbitSink) cut() { _ = r.socket.Close() }
 
 func (r *rabbitSink) Close() {
-	_ = r.conn.CloseDeadline(time.Now().Add(rabbitFarewell)) // it is closed, whatever the server says
+	_ = r.conn.CloseDeadline(time.Now().Add(rabbitFarewell))
 }

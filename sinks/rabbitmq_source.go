@@ -14,8 +14,8 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 )
 
-// rabbitSource reads a queue. A classic or a quorum queue has no places: what was not confirmed comes again, where it was. A
-// stream has them, and keeps everything.
+// rabbitSource reads a queue. Classic and quorum queues have no positions and redeliver
+// unacknowledged messages in order. Streams have offsets and retain messages.
 type rabbitSource struct {
 	conn   *amqp.Connection
 	socket net.Conn
@@ -23,9 +23,9 @@ type rabbitSource struct {
 	queue  string
 	in     <-chan amqp.Delivery
 	closed chan *amqp.Error
-	newest uint64 // the tag of the newest message that has come; 0 for none
-	stream string // what the places of a stream begin with
-	place  string // of a stream: behind which it goes on
+	newest uint64 // last delivery tag; 0 for none
+	stream string // prefix of stream positions
+	place  string // stream position to resume after
 
 	unread  int64 // the cached result of Backlog
 	counted time.Time
@@ -36,23 +36,21 @@ type rabbitSource struct {
 	expected int64
 }
 
-// rabbitAhead is how many messages the server sends before they are confirmed. The library keeps all of them in memory, and
-// RabbitMQ counts no bytes.
+// rabbitAhead bounds the unacknowledged messages held in memory. RabbitMQ has no byte limit.
 const rabbitAhead = 256
 
-// rabbitNext is how long another message may take that is here already: the library hands over one after the other. What comes
-// together shares its writes to the disk.
+// rabbitNext is the wait for further buffered messages, so that a batch shares disk writes.
 const rabbitNext = 2 * time.Millisecond
 
 const (
-	// rabbitTurn is how long a node that led before may take to end. After that it is tried again later.
+	// rabbitTurn bounds the wait for a previous leader's consumer to disconnect.
 	rabbitTurn = 2 * time.Second
 	rabbitLook = 50 * time.Millisecond
-	// rabbitResume is how long a stream may take to give a message that it has.
+	// rabbitResume bounds the wait for the message at the stored offset.
 	rabbitResume = 3 * time.Second
 )
 
-// rabbitOffset is the header with the place of a message in a stream, and the argument of who reads from there.
+// rabbitOffset names both the offset header and the consumer argument.
 const rabbitOffset = "x-stream-offset"
 
 func readRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer, from From) (Source, error) {
@@ -63,7 +61,7 @@ func readRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 	cluster, _ := conn.Properties["cluster_name"].(string)
 	r := &rabbitSource{conn: conn, socket: socket, queue: s.Subject, place: from.Place,
 		stream: queueID(cmp.Or(cluster, s.Address), conn.Config.Vhost, s.Subject) + "/"}
-	defer context.AfterFunc(ctx, func() { _ = socket.Close() })() // the library does not know the context
+	defer context.AfterFunc(ctx, func() { _ = socket.Close() })() // the client has no context support
 	if err := r.consume(ctx, from.Name); err != nil {
 		r.Close()
 		return nil, err
@@ -71,7 +69,8 @@ func readRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 	return r, nil
 }
 
-// consume reads the queue as a stream. The server refuses that for one of another type, and says nothing of types before.
+// consume tries the queue as a stream first, since the broker reveals its type only by rejecting
+// that.
 func (r *rabbitSource) consume(ctx context.Context, name string) error {
 	resumed, err := r.resume(ctx, name)
 	if !resumed && err == nil {
@@ -89,12 +88,13 @@ func (r *rabbitSource) consume(ctx context.Context, name string) error {
 	return err
 }
 
-// resume goes on behind the place, if the message that was read last is still there. A stream has no id, so only that tells it
-// from one that was made anew under its name. To begin with the first message instead takes time, and does nothing twice.
+// resume continues after the stored position if the last message read is still there. Streams have
+// no ID, so this is the only way to detect recreation. Restarting from the beginning is slow but
+// idempotent.
 func (r *rabbitSource) resume(ctx context.Context, name string) (bool, error) {
 	offset, _, _ := strings.Cut(strings.TrimPrefix(r.place, r.stream), "/")
 	at, err := strconv.ParseInt(offset, 10, 64)
-	if err != nil || !strings.HasPrefix(r.place, r.stream) { // none, or that of another stream
+	if err != nil || !strings.HasPrefix(r.place, r.stream) { // no position for this stream
 		return false, nil
 	}
 	if err := r.consumeWith(ctx, name, amqp.Table{rabbitOffset: at}); err != nil {
@@ -116,7 +116,8 @@ func (r *rabbitSource) resume(ctx context.Context, name string) (bool, error) {
 	return false, r.ch.Close()
 }
 
-// placeOf is "" in a queue that is no stream. It has a hash of the message, since a new stream has the offsets of the old one.
+// placeOf returns "" outside streams. It includes a message hash, because a recreated stream reuses
+// offsets.
 func (r *rabbitSource) placeOf(m *amqp.Delivery) string {
 	at, ok := m.Headers[rabbitOffset].(int64)
 	if !ok {
@@ -125,12 +126,12 @@ func (r *rabbitSource) placeOf(m *amqp.Delivery) string {
 	return r.stream + strconv.FormatInt(at, 10) + "/" + queueID(m.MessageId, string(m.Body))
 }
 
-// consumeWith opens a channel: the server has closed that of a request that it refused.
+// consumeWith uses a new channel, since a rejected request closes the previous one.
 func (r *rabbitSource) consumeWith(ctx context.Context, name string, args amqp.Table) (err error) {
 	if r.ch, err = r.conn.Channel(); err != nil {
 		return err
 	}
-	if args == nil { // a stream gives everybody all messages
+	if args == nil { // stream consumers do not compete
 		if err := r.awaitOthers(ctx); err != nil {
 			return err
 		}
@@ -143,8 +144,8 @@ func (r *rabbitSource) consumeWith(ctx context.Context, name string, args amqp.T
 	return err
 }
 
-// awaitOthers waits until nobody else reads the queue. A node that led before may hold a message that it has not confirmed, and
-// we would be given a later one about the same order.
+// awaitOthers waits until the queue has no other consumer. A previous leader may hold an
+// unacknowledged message that later ones must not overtake.
 func (r *rabbitSource) awaitOthers(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, rabbitTurn)
 	defer cancel()
@@ -231,5 +232,5 @@ func (r *rabbitSource) Done(ctx context.Context) (place string, err error) {
 }
 
 func (r *rabbitSource) Close() {
-	_ = r.conn.CloseDeadline(time.Now().Add(rabbitFarewell)) // it is closed, whatever the server says
+	_ = r.conn.CloseDeadline(time.Now().Add(rabbitFarewell))
 }

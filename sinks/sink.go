@@ -13,11 +13,11 @@ import (
 	"time"
 )
 
-// Message is an event on its way.
+// Message is an event to publish.
 type Message struct {
-	ID   string // of the event
+	ID   string // event ID
 	Type string // such as redemption.succeeded
-	Key  string // messages with the same one keep their order
+	Key  string // ordering key
 	At   time.Time
 	Body []byte // the event as JSON
 	// Shared indicates that another sink may publish the same event to the same broker under a
@@ -27,59 +27,58 @@ type Message struct {
 
 // Sink is an open connection to a queue.
 type Sink interface {
-	// Publish returns nil when the queue has the message. After a *Refusal it will never take it; after any other error it
-	// may have it or not, and who publishes it again does no harm. Some goroutines may call it at once.
+	// Publish returns nil once the broker has stored the message. A *Refusal is permanent; after
+	// other errors the outcome is unknown and retrying is safe. It may be called concurrently.
 	Publish(ctx context.Context, m *Message) error
 	Close()
 }
 
-// Refusal is why a queue will never take a message.
+// Refusal is a permanent rejection of a message.
 type Refusal struct{ Reason string }
 
 func (r *Refusal) Error() string { return r.Reason }
 
-// Settings say where a queue is.
+// Settings configure the connection to a broker or database.
 type Settings struct {
-	// Address begins with a scheme of one of kinds, and has neither name nor password. Between commas it may name several
-	// servers of one queue.
+	// Address is a URL without credentials. It may list several brokers, separated by commas.
 	Address string `json:"address"`
-	// User may be empty: then Secret is a token.
+	// User may be empty, in which case Secret is a token.
 	User   string `json:"user,omitempty"`
 	Secret string `json:"secret,omitempty"`
-	// Subject is where the queue looks for messages, as kinds says.
+	// Subject names the subject, exchange, queue, topic or schema.
 	Subject string `json:"subject"`
 }
 
-// DefaultSubject is for who names none.
+// DefaultSubject is used when no subject is configured.
 const DefaultSubject = "scrip"
 
-// kind is a system that events can go to, and messages can come from.
+// kind describes a supported broker.
 type kind struct {
 	name string
-	// plain and secure are how its addresses begin, without TLS and with it, where an address may be any public one.
+	// URL schemes without and with TLS. Public addresses require TLS.
 	plain, secure scheme
-	// subject says what Settings.Subject is there.
+	// subject describes the meaning of Settings.Subject.
 	subject string
-	// open connects once: who has lost a connection opens another one, when it is time for that. The address has a port.
+	// open connects once, to a URL with a port. Reconnecting is up to the caller.
 	open func(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (Sink, error)
-	// read is open for the other way.
+	// read opens a Source.
 	read reader
 }
 
-// scheme is how an address begins, and its port if it names none.
+// scheme is a URL scheme and its default port.
 type scheme struct{ name, port string }
 
-// kinds are all of them. docs/guides/webhooks.md has the same table, and web/src/text/sinks.ts says what each needs.
+// kinds must match docs/guides/webhooks.md and web/src/text/sinks.ts.
 var kinds = []kind{
 	{"NATS JetStream", scheme{"nats", "4222"}, scheme{"tls", "4222"}, "the subject prefix", openNATS, readNATS},
 	{"RabbitMQ", scheme{"amqp", "5672"}, scheme{"amqps", "5671"}, "the exchange", openRabbitMQ, readRabbitMQ},
 	{"Kafka", scheme{"kafka", "9092"}, scheme{"kafkas", "9093"}, "the topic", openKafka, readKafka},
 }
 
-// Dial returns what connects to the addresses that events may go to, with TLS or without.
+// Dial returns a dialer restricted to the addresses allowed with or without TLS.
 type Dial func(encrypted bool) *net.Dialer
 
-// Check returns why there can be no queue at the address.
+// Check validates the address.
 func (s *Settings) Check() error {
 	if s.IsTables() {
 		_, _, err := postgresConfig(s)
@@ -91,7 +90,7 @@ func (s *Settings) Check() error {
 
 var errAddress = errors.New("must be an address such as nats://queue.internal:4222, amqp://queue.internal, kafka://one.internal,two.internal or postgres://db.internal/warehouse")
 
-// servers are those that the address names, as if each had one of its own, and what they are.
+// servers returns the broker kind and one URL per host.
 func (s *Settings) servers() (*kind, []*url.URL, error) {
 	name, rest, _ := strings.Cut(s.Address, "://")
 	i := slices.IndexFunc(kinds, func(k kind) bool { return name == k.plain.name || name == k.secure.name })
@@ -128,7 +127,7 @@ func (s *Settings) SameSystem(other *Settings) bool {
 
 var errSubject = errors.New("must be dot-separated words, such as shop.scrip")
 
-// CheckSubject returns why messages cannot be named so.
+// CheckSubject validates a subject.
 func CheckSubject(text string) error {
 	for word := range strings.SplitSeq(text, ".") {
 		if word == "" || strings.ContainsFunc(word, func(r rune) bool {
@@ -140,16 +139,16 @@ func CheckSubject(text string) error {
 	return nil
 }
 
-// Opener opens queues at the addresses that Dial connects to.
+// Opener opens sinks and sources through Dial.
 type Opener struct{ Dial Dial }
 
-// CheckSink is Settings.Check.
+// CheckSink calls Settings.Check.
 func (o Opener) CheckSink(s *Settings) error { return s.Check() }
 
-// OpenSink is Open.
+// OpenSink calls Open.
 func (o Opener) OpenSink(ctx context.Context, s *Settings) (Sink, error) { return Open(ctx, s, o.Dial) }
 
-// Open connects to a queue: to the first of its servers that answers.
+// Open connects to the first reachable broker, in random order.
 func Open(ctx context.Context, s *Settings, dial Dial) (Sink, error) {
 	k, servers, err := s.servers()
 	if err != nil {

@@ -13,41 +13,40 @@ import (
 	"strings"
 )
 
-// Received is a message that has come.
+// Received is an incoming message.
 type Received struct {
-	// ID is what its sender has given it beside the body: Nats-Msg-Id, message_id, or the header id; "" for none.
+	// ID is the sender's Nats-Msg-Id, message_id or id header, if any.
 	ID string
-	// Place is where it is in the queue, and no other message ever: "" where the queue has no places.
+	// Place is the message's unique position, or "" if the queue has no positions.
 	Place string
 	Body  []byte
 }
 
-// Source is an open connection to a queue that messages come from. One goroutine uses it.
+// Source is a connection that consumes a queue. It is not safe for concurrent use.
 type Source interface {
-	// Receive returns the next messages in their order, at most so many, and no more once they have receiveBytes. It waits a
-	// moment for the first, and returns none if there is none by then.
+	// Receive returns the next messages in order, stopping at the given count or at receiveBytes.
+	// It returns none if none arrives after a short wait.
 	Receive(ctx context.Context, most int) ([]Received, error)
-	// Done is told that everything which came so far is done with, for good. It returns the place from which another
-	// connection goes on; "" where the queue knows that itself. What it could not tell the queue comes again.
+	// Done acknowledges all messages received so far. It returns the position to resume from, or ""
+	// if the broker tracks it. Messages whose acknowledgment fails are redelivered.
 	Done(ctx context.Context) (place string, err error)
 	Close()
 }
 
-// receiveBytes bounds what is in memory of a batch: whoever carries it out needs several times as much. A message may have a
-// megabyte or more, and most have less than a kilobyte.
+// receiveBytes bounds a batch; processing needs several times as much memory. Messages are
+// typically under a kilobyte but may exceed a megabyte.
 const receiveBytes = 16 << 20
 
-// reader opens the queue of a kind for reading.
 type reader func(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer, from From) (Source, error)
 
-// From says who reads, and where.
+// From identifies a consumer and its start position.
 type From struct {
-	Name  string // of who reads: the queue may know it, and has no other with that
-	Place string // that Done has returned; "" is the beginning
+	Name  string // unique consumer name
+	Place string // returned by Done; "" is the beginning
 }
 
-// queueID tells a queue from all others where the system gives it no id: by whose it is, and its name. Whose it is is what the
-// servers say of themselves, as one of them may get another address.
+// queueID derives an ID for a queue that has none. Callers prefer the cluster name to the address,
+// which can change.
 func queueID(parts ...string) string {
 	h := sha256.New()
 	for _, p := range parts {
@@ -68,10 +67,9 @@ func StreamOf(place string) string {
 	return place[:max(0, strings.LastIndexByte(place, '/'))]
 }
 
-// errTables is for who wants to read a database.
 var errTables = errors.New("must be a queue URL: nats://, amqp:// or kafka://")
 
-// CheckSource returns why no messages can come from there.
+// CheckSource validates the address for use as a source.
 func (s *Settings) CheckSource() error {
 	if s.IsTables() {
 		return errTables
@@ -80,10 +78,10 @@ func (s *Settings) CheckSource() error {
 	return err
 }
 
-// CheckSource is Settings.CheckSource.
+// CheckSource calls Settings.CheckSource.
 func (o Opener) CheckSource(s *Settings) error { return s.CheckSource() }
 
-// OpenSource connects to the first server of a queue that answers.
+// OpenSource connects to the first reachable broker, in random order.
 func (o Opener) OpenSource(ctx context.Context, s *Settings, from From) (Source, error) {
 	k, servers, err := s.servers()
 	if err != nil {

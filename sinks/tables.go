@@ -9,29 +9,30 @@ import (
 	"time"
 )
 
-// A database gets tables and no messages: each thing as it is now, so that reports are SQL.
+// A database sink receives the current state as tables, for SQL reporting.
 
 // Tables is an open connection to the tables of one sink.
 type Tables interface {
-	// Place is up to where the tables have everything: empty if they are new, or lack a column that this version has.
+	// Place returns the position up to which the tables are complete, or "" if they are new or were
+	// migrated.
 	Place() string
-	// Put writes a batch and its place at once. It returns the rows that the database will never take. After ErrMoved
-	// nothing was written.
+	// Put atomically writes a batch and its position, and returns the permanently rejected rows.
+	// After ErrMoved nothing was written.
 	Put(ctx context.Context, batch *Batch) ([]RefusedRow, error)
 	Close()
 }
 
-// ErrMoved: somebody else has written to the tables since they were opened.
+// ErrMoved means that another writer has advanced the tables since they were opened.
 var ErrMoved = errors.New("another node has written to the tables")
 
 // RefusedRow is a row that the database rejected, in whole or in the columns that Reason lists.
 type RefusedRow struct{ Table, ID, Reason string }
 
-// Batch is what has changed between two places.
+// Batch holds the changes between two positions.
 type Batch struct {
 	Place string
-	Until time.Time // when the newest change of it happened
-	// Anew empties the tables first: what they have may never have happened.
+	Until time.Time // time of the latest change
+	// Anew truncates the tables first, since they may reflect a divergent history.
 	Anew bool
 
 	Campaigns   []Campaign
@@ -41,11 +42,11 @@ type Batch struct {
 	Redemptions []Redemption
 	Ledger      []Entry
 
-	// Ended are campaigns that were deleted with their codes, and Erased customers of whom nothing stays.
+	// Ended lists campaigns deleted with their codes, and Erased lists erased customers.
 	Ended, Erased []string
 }
 
-// Rows is how many it writes.
+// Rows returns the number of rows in the batch.
 func (b *Batch) Rows() (n int) {
 	for _, t := range tables {
 		n += reflect.ValueOf(t.rows(b)).Len()
@@ -53,8 +54,8 @@ func (b *Batch) Rows() (n int) {
 	return n
 }
 
-// Tables are made of these structs: the tags json and sql are the name and the type of a column. A column that is added here
-// needs the next tablesVersion. None is ever taken away, since reports stand on them.
+// The json and sql tags give each column's name and type. Increment tablesVersion when adding a
+// column. Never remove one: reports depend on them.
 
 // Campaign is a row of the table campaigns.
 type Campaign struct {
@@ -136,7 +137,7 @@ type Redemption struct {
 	RedeemedAt      time.Time `json:"redeemed_at" sql:"timestamptz"`
 }
 
-// Entry is a row of the table ledger: what a card got, or what was taken from it.
+// Entry is a row of the table ledger: a credit or debit of a card.
 type Entry struct {
 	ID           string    `json:"id" sql:"text"`
 	CodeID       string    `json:"code_id" sql:"text"`
@@ -151,10 +152,9 @@ type Entry struct {
 	HappenedAt   time.Time `json:"happened_at" sql:"timestamptz"`
 }
 
-// tablesVersion is the number of the columns above. Tables of an older one get what they lack, and are filled anew.
+// tablesVersion is the schema version. Older tables are migrated and refilled.
 const tablesVersion = 2
 
-// table is one of the tables as SQL has it.
 type table struct {
 	name    string
 	columns []column // the first is the key
@@ -181,13 +181,13 @@ func columnsOf[T any]() (out []column) {
 	return out
 }
 
-// IsTables reports a database, which gets tables.
+// IsTables reports whether the address is a database.
 func (s *Settings) IsTables() bool {
 	name, _, _ := strings.Cut(s.Address, "://")
 	return name == "postgres" || name == "postgresql"
 }
 
-// OpenTables connects to the tables of a sink, and makes them if there are none.
+// OpenTables connects to a sink's tables, creating them if needed.
 func (o Opener) OpenTables(ctx context.Context, s *Settings, sink string) (Tables, error) {
 	return openPostgres(ctx, s, sink, o.Dial)
 }

@@ -14,34 +14,34 @@ import (
 	"strings"
 )
 
-// Codes of authenticator apps have six digits and last half a minute; every app knows that.
+// TOTP parameters: six digits and 30-second steps, which every authenticator app supports.
 const (
 	stepMillis   = 30_000
 	secretBytes  = 20
 	codeDigits   = 6
 	codeModulus  = 1_000_000
-	stepsAllowed = 1 // before and after: clocks of phones, and slow typing
-	// BackupCodes is how many a member gets, each for one sign-in without the phone.
+	stepsAllowed = 1 // in each direction, for clock skew and slow typing
+	// BackupCodes is the number of single-use backup codes per member.
 	BackupCodes = 10
 )
 
 func base32Plain() *base32.Encoding { return base32.StdEncoding.WithPadding(base32.NoPadding) }
 
-// NewAuthenticatorSecret draws what the app and the server share.
+// NewAuthenticatorSecret generates a TOTP secret.
 func NewAuthenticatorSecret() string {
 	var b [secretBytes]byte
 	rand.Read(b[:]) // never fails
 	return base32Plain().EncodeToString(b[:])
 }
 
-// AuthenticatorURI is what an app reads from a QR code.
+// AuthenticatorURI returns the otpauth URI for an enrollment QR code.
 func AuthenticatorURI(secret, issuer, account string) string {
 	q := url.Values{"secret": {secret}, "issuer": {issuer}}
 	return "otpauth://totp/" + url.PathEscape(issuer+":"+account) + "?" + strings.ReplaceAll(q.Encode(), "+", "%20")
 }
 
-// AuthenticatorStep returns the step of time that a code belongs to, if it is one of now and
-// later than the last that was used (ST3).
+// AuthenticatorStep verifies a TOTP code and returns its time step, which must be current and later
+// than last (ST3).
 func AuthenticatorStep(secret, code string, now, last int64) (step int64, ok bool) {
 	key, err := base32Plain().DecodeString(secret)
 	code = strings.Map(digitsOnly, code)
@@ -56,7 +56,7 @@ func AuthenticatorStep(secret, code string, now, last int64) (step int64, ok boo
 	return step, ok
 }
 
-// AuthenticatorCode is what an app with the secret shows at a time.
+// AuthenticatorCode returns the TOTP code at now.
 func AuthenticatorCode(secret string, now int64) string {
 	key, err := base32Plain().DecodeString(secret)
 	if err != nil {
@@ -65,7 +65,7 @@ func AuthenticatorCode(secret string, now int64) string {
 	return codeAt(key, now/stepMillis)
 }
 
-// digitsOnly leaves out the spaces that apps show between digits.
+// digitsOnly drops the spaces that apps show between digits.
 func digitsOnly(r rune) rune {
 	if r == ' ' || r == '\u00a0' {
 		return -1
@@ -73,7 +73,7 @@ func digitsOnly(r rune) rune {
 	return r
 }
 
-// codeAt is RFC 4226, 5.3.
+// codeAt computes HOTP (RFC 4226, section 5.3).
 func codeAt(key []byte, step int64) string {
 	m := hmac.New(sha1.New, key)
 	m.Write(binary.BigEndian.AppendUint64(nil, uint64(step)))
@@ -82,7 +82,7 @@ func codeAt(key []byte, step int64) string {
 	return fmt.Sprintf("%0*d", codeDigits, binary.BigEndian.Uint32(sum[at:])&0x7fffffff%codeModulus)
 }
 
-// NewBackupCodes draws codes for a lost phone: what the member gets, and what is stored.
+// NewBackupCodes generates backup codes and the hashes to store.
 func NewBackupCodes() (shown, stored []string) {
 	for range BackupCodes {
 		var b [10]byte
@@ -94,7 +94,7 @@ func NewBackupCodes() (shown, stored []string) {
 	return shown, stored
 }
 
-// BackupCode returns the place of a code among the stored ones, or -1.
+// BackupCode returns the index of code's hash in stored, or -1.
 func BackupCode(stored []string, code string) int {
 	hash := backupHash(strings.ToLower(strings.NewReplacer("-", "", " ", "").Replace(code)))
 	found := -1
@@ -106,7 +106,7 @@ func BackupCode(stored []string, code string) int {
 	return found
 }
 
-// backupHash is plain: a code has 80 random bits.
+// backupHash needs no salt or stretching, since a code has 80 random bits.
 func backupHash(code string) string {
 	sum := sha256.Sum256([]byte(code))
 	return hex.EncodeToString(sum[:])

@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// Limits are what a key may do that is narrower than ADMIN, USER and VIEWER are: two bits for each
-// area. 0 is a key without limits, which does what its role says in every area.
+// Limits restricts an API key beyond its ADMIN, USER or VIEWER role, with two bits per area. 0
+// means unrestricted.
 type Limits uint64
 
-// limited is in all Limits but 0, also in those of a key that may do nothing.
+// limited distinguishes a key with no permissions from an unrestricted one.
 const limited Limits = 1
 
-// KeyLimits returns the limits of a key. A role of the table (checkout, shop) has rights of its own.
-// Scopes, as ParseScope reads them, leave a key only what they name.
+// KeyLimits returns the intersection of a key role's permissions (Checkout, Shop) and its scopes.
+// See ParseScope.
 func KeyLimits(role Role, scopes []string) Limits {
 	if role == 0 && len(scopes) == 0 {
 		return 0
@@ -22,7 +22,7 @@ func KeyLimits(role Role, scopes []string) Limits {
 	for a := Offers; int(a) < len(areaNames); a++ {
 		most := Change
 		if a == Access {
-			most = Read // or it would make itself a key without limits
+			most = Read // otherwise it could create an unrestricted key
 		}
 		if role != 0 {
 			most = min(most, role.Right(a))
@@ -35,12 +35,13 @@ func KeyLimits(role Role, scopes []string) Limits {
 	return l
 }
 
-// May reports whether the key may read in an area, or change something there.
+// May reports whether the key has the given right in an area.
 func (l Limits) May(a Area, right Right) bool {
 	return l == 0 || a != 0 && right != None && Right(l>>(2*a)&3) >= right
 }
 
-// scoped is how far scopes go in an area. Who has the lists of codes has each of them, and who has offers their products.
+// scoped returns the right that scopes grant in an area. Codes implies Code, and Offers implies
+// Products.
 func scoped(scopes []string, in Area) (most Right) {
 	for _, scope := range scopes {
 		if a, right, err := ParseScope(scope); err == nil && (a == in || a == Codes && in == Code || a == Offers && in == Products) {
@@ -50,7 +51,7 @@ func scoped(scopes []string, in Area) (most Right) {
 	return most
 }
 
-// ParseScope reads a scope: the name of an area, or as "offers:read" only to read there.
+// ParseScope parses an area name with an optional ":read" suffix.
 func ParseScope(scope string) (Area, Right, error) {
 	name, how, narrowed := strings.Cut(scope, ":")
 	if narrowed && how != Read.String() {

@@ -12,8 +12,7 @@ import (
 	"golang.org/x/crypto/argon2"
 )
 
-// The cost of a password is what OWASP recommends as the least for argon2id: 19 MiB and two
-// passes, some 30 ms of a processor.
+// OWASP's minimum argon2id cost: 19 MiB and two passes, about 30 ms of CPU time.
 const (
 	argonMemoryKiB = 19 << 10
 	argonPasses    = 2
@@ -27,7 +26,8 @@ const (
 	PasswordCharsMax = 256
 )
 
-// CheckPassword returns why a password cannot be taken. own is what others know of its owner.
+// CheckPassword returns an error if password is unacceptable. The other arguments are guessable
+// details of its owner.
 func CheckPassword(password string, own ...string) error {
 	chars := utf8.RuneCountInString(password)
 	switch {
@@ -48,7 +48,7 @@ func CheckPassword(password string, own ...string) error {
 	return nil
 }
 
-// HashPassword returns what is stored of a password, in the PHC string format.
+// HashPassword returns an argon2id hash in PHC string format.
 func HashPassword(password string) string {
 	var salt [argonSaltBytes]byte
 	rand.Read(salt[:]) // never fails
@@ -60,12 +60,11 @@ func hashWith(password string, salt []byte, memory, passes uint32) string {
 	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=1$%s$%s", argon2.Version, memory, passes, base64.RawStdEncoding.EncodeToString(salt), base64.RawStdEncoding.EncodeToString(key))
 }
 
-// nobody is the hash of a password that nobody has: checking it costs what checking another
-// costs (ST2).
+// nobody matches no password but takes as long to verify as a real hash (ST2).
 const nobody = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
 
-// VerifyPassword reports whether a password is the one of a stored hash. An empty hash is that
-// of nobody.
+// VerifyPassword reports whether password matches hash. An empty hash never matches but takes as
+// long.
 func VerifyPassword(hash, password string) bool {
 	if utf8.RuneCountInString(password) > PasswordCharsMax {
 		password = ""

@@ -2,7 +2,7 @@ package staff
 
 import "fmt"
 
-// Role is what somebody of the shop does there. The zero value may do nothing.
+// Role is a named set of permissions. The zero value has none.
 type Role uint8
 
 // Roles.
@@ -15,7 +15,7 @@ const (
 	Analyst
 	Till
 	Auditor
-	// Checkout and Shop are roles of keys, not of people.
+	// Checkout and Shop are for API keys only.
 	Checkout
 	Shop
 )
@@ -25,7 +25,7 @@ var roleNames = [...]string{
 	Finance: "finance", Analyst: "analyst", Till: "till", Auditor: "auditor", Checkout: "checkout", Shop: "shop",
 }
 
-// Roles returns the roles of people, in the order of the table.
+// Roles returns the team member roles in table order.
 func Roles() []Role { return []Role{Owner, Admin, Marketer, Support, Finance, Analyst, Till, Auditor} }
 
 // String is the role's name in the API.
@@ -36,7 +36,7 @@ func (r Role) String() string {
 	return roleNames[r]
 }
 
-// Named begins a sentence about what somebody may not do. 0 is a key.
+// Named returns the subject of a permission error message. Role 0 denotes a scoped key.
 func (r Role) Named() string {
 	if r == 0 {
 		return "A key with these scopes"
@@ -44,7 +44,7 @@ func (r Role) Named() string {
 	return "The role " + r.String()
 }
 
-// ParseRole reads a name.
+// ParseRole parses the name of a team member role.
 func ParseRole(name string) (Role, error) {
 	for _, r := range Roles() {
 		if roleNames[r] == name {
@@ -54,46 +54,46 @@ func ParseRole(name string) (Role, error) {
 	return 0, fmt.Errorf("%q is not a role; valid roles: owner, admin, marketer, support, finance, analyst, till and auditor", name)
 }
 
-// Area is what a right is about.
+// Area is a resource or action that permissions apply to.
 type Area uint8
 
 // Areas, in the order of the table.
 const (
 	// Offers are campaigns with their codes, rules, promotions, rewards and segments.
 	Offers Area = iota + 1
-	// Codes are the lists of codes, and what is changed of a code.
+	// Codes covers listing and updating codes.
 	Codes
-	// HandOut gives a customer a code of a campaign. Who does so sees that code whole.
+	// HandOut covers assigning a code to a customer, which reveals the full code.
 	HandOut
-	// Code is a single code that somebody names.
+	// Code covers a single code supplied by the caller.
 	Code
-	// Try is to ask what a code would do, without using it.
+	// Try covers validating a code without redeeming it.
 	Try
 	Redeem
-	// RedeemMany redeems a thousand with one request.
+	// RedeemMany covers batch redemption.
 	RedeemMany
-	// RollBack takes back a redemption.
+	// RollBack covers rolling back a redemption.
 	RollBack
-	// Redemptions are the lists of what was redeemed and refused, orders and events.
+	// Redemptions covers lists of redemptions, declines, orders and events.
 	Redemptions
 	Balances
-	// Goodwill is money that is put on a gift card. Who may not change balances has a daily limit.
+	// Goodwill covers crediting gift cards. Callers who cannot change balances have a daily limit.
 	Goodwill
 	Customers
 	Liability
-	// Exports are files and streams with codes and customers as they are.
+	// Exports covers files and streams with unredacted codes and customers.
 	Exports
-	// Project is how the project calculates.
+	// Project covers project settings.
 	Project
-	// Access is about keys and the team.
+	// Access covers API keys and team members.
 	Access
-	// Audit is the log of who has changed what.
+	// Audit covers the audit log.
 	Audit
-	// Nodes are the servers: how they are, and which of them may be stopped.
+	// Nodes covers server status, including which nodes are safe to stop.
 	Nodes
-	// Products are products and their SKUs, and the list of collections. A key with the scope of offers has them, too.
+	// Products covers products, SKUs and the list of collections. The offers scope implies it.
 	Products
-	// Sold is to say that a sale is made already, and what was taken off it.
+	// Sold covers reporting offline sales.
 	Sold
 )
 
@@ -114,13 +114,13 @@ func Areas() (all []Area) {
 // String is the area's name in the API.
 func (a Area) String() string { return areaNames[a] }
 
-// Right is how far somebody may go in an area.
+// Right is an access level within an area.
 type Right uint8
 
-// Rights. Each contains the one before.
+// Access levels. Each includes the previous one.
 const (
 	None Right = iota
-	Own        // to read what is about oneself
+	Own        // read one's own records
 	Read
 	Change
 )
@@ -128,7 +128,7 @@ const (
 // String is the right's name in the API.
 func (r Right) String() string { return [...]string{"none", "own", "read", "change"}[r] }
 
-// rights is the table (ST1): a letter for each role, in their order.
+// rights is the permission table (ST1), with one letter per role.
 var rights = [...]string{
 	//             owner admin marketer support finance analyst till auditor checkout shop
 	Offers:      "w w w r r r - r - r",
@@ -153,7 +153,7 @@ var rights = [...]string{
 	Sold:        "w w - - - - - - - w",
 }
 
-// Right returns how far the role may go in an area.
+// Right returns the role's access level in an area.
 func (r Role) Right(a Area) Right {
 	if r == 0 || int(r) >= len(roleNames) || a == 0 || int(a) >= len(rights) {
 		return None
@@ -169,9 +169,9 @@ func (r Role) Right(a Area) Right {
 	return None
 }
 
-// May reports whether the role may read in an area, or change something there.
+// May reports whether the role has the given right in an area.
 func (r Role) May(a Area, right Right) bool { return right != None && r.Right(a) >= right }
 
-// SeesCodes reports whether codes are shown whole. Others see the last four characters. Shop
-// staff see the code that they have scanned.
+// SeesCodes reports whether the role sees full codes rather than the last four characters. Cashiers
+// see the code they scanned.
 func (r Role) SeesCodes() bool { return r == Owner || r == Admin || r == Till }

@@ -6,20 +6,18 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// value is something small that changes: a head, a count, a block of marks. The
-// zero value has an empty form and no key.
+// value is a small mutable value such as a list head. The zero value encodes to nothing and has no
+// key.
 type value interface {
 	appendTo(dst []byte) []byte
 	decode(b []byte) error
 }
 
-// cache holds the values of one type that a follower has read or changed. Only the
-// follower writes its shard's keys, so a cached value is what the store will hold.
+// cache holds a follower's decoded values of one type. The follower is the only writer of its
+// shard's keys, so entries are never stale.
 //
-// When there are max of them, one that was not read since the hand came by makes
-// room (the clock algorithm, after Corbató 1968). Those that the batch has changed
-// stay: pointers to them are good until its commit, and until then there may be more
-// than max.
+// Eviction uses the clock algorithm (Corbató 1968). Dirty entries are pinned, so pointers to them
+// are valid until the commit, and the cache may exceed max until then.
 type cache[T any, P interface {
 	*T
 	value
@@ -34,7 +32,7 @@ type cache[T any, P interface {
 type cacheEntry[T any] struct {
 	key        cacheKey
 	dirty      bool // changed since the last commit
-	referenced bool // for a second time since the hand came by
+	referenced bool // reused since the hand last passed
 	v          T
 }
 
@@ -81,14 +79,14 @@ func (c *cache[T, P]) change(row *cacheEntry[T]) P {
 	return &row.v
 }
 
-// nearlyFull: so many have changed that what is asked for often may soon have no room.
+// nearlyFull reports whether dirty entries threaten to evict hot ones.
 func (c *cache[T, P]) nearlyFull() bool { return 2*len(c.dirty) > c.max }
 
 func (c *cache[T, P]) changed() int { return len(c.dirty) }
 
-// place finds an empty entry in the ring.
+// place returns an empty entry, evicting one if needed.
 func (c *cache[T, P]) place() *cacheEntry[T] {
-	// Twice around clears all referenced; what is left then is dirty.
+	// After two passes, only dirty entries remain.
 	for looks := 0; len(c.ring) >= c.max && len(c.dirty) < len(c.ring) && looks < 2*len(c.ring); looks++ {
 		c.hand = (c.hand + 1) % len(c.ring)
 		row := c.ring[c.hand]
@@ -107,7 +105,7 @@ func (c *cache[T, P]) place() *cacheEntry[T] {
 	return row
 }
 
-// zero makes a value empty; one with memory of its own keeps that.
+// zero resets v, keeping its buffers.
 func zero[T any, P interface {
 	*T
 	value
@@ -119,8 +117,7 @@ func zero[T any, P interface {
 	*v = *new(T)
 }
 
-// flush writes what was touched, and before each value what does not fit into its one
-// key. It lets go of what is over the bound.
+// flush writes the dirty values and their full chunks, then trims the cache to max.
 func (c *cache[T, P]) flush(d *writeBuffer) {
 	for i, row := range c.dirty {
 		yield(i)
@@ -143,7 +140,7 @@ func (c *cache[T, P]) flush(d *writeBuffer) {
 	}
 }
 
-// get reads a value and decodes it; a key that is not there leaves v zero.
+// get decodes a key's value into v, leaving v zero if the key is absent.
 func get(r pebble.Reader, key []byte, v value) error {
 	b, closer, err := r.Get(key)
 	if errors.Is(err, pebble.ErrNotFound) {

@@ -8,30 +8,27 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// chunkRuns is how many runs one key of a list holds. The runs behind the last
-// full chunk are in the list's head, so that a list with few entries, of which
-// there are as many as codes and orders, is one key. The head of a busy list is
-// written with every batch: 32 runs take about 100 bytes.
-//
-// Where a chunk ends depends on the number of runs before it alone (V1).
+// chunkRuns is the number of runs per chunk, about 100 bytes. The partial last chunk is stored in
+// the head, so a short list takes one key; a busy list rewrites its head on every commit. Chunk
+// boundaries depend only on the run count (V1).
 const chunkRuns = 32
 
-// run is one entry of a list, or for codes as many as one record issued: they
-// take consecutive positions and have consecutive ordinals.
+// run is one list entry, or all codes issued by one record, with consecutive positions and
+// ordinals.
 type run struct {
-	start int64 // first position: that of the chunk is in its key
+	start int64 // first position, derived from the chunk's key
 	count int64
 	seq   uint64 // of the record
 	stamp int64
-	// first is the shard-wide ordinal of the first code. In a holder's list it is
-	// the campaign and the place of the one code: see packHeld.
+	// first is the shard-wide ordinal of the first code or, in a holder's list, the result of
+	// packHeld.
 	first uint64
 }
 
 func (r *run) end() int64 { return r.start + r.count }
 
-// appendTo writes a run as what it adds to the one before it in its chunk. The
-// lowest bit says that count and first follow: they do for codes.
+// appendTo delta-encodes r against its predecessor. The low bit indicates that count and first
+// follow.
 func (r *run) appendTo(dst []byte, before *run) []byte {
 	codes := r.count != 1 || r.first != 0
 	delta := (r.seq - before.seq) << 1
@@ -68,15 +65,14 @@ func decodeRuns(dst []run, start int64, b []byte) ([]run, error) {
 	return dst, nil
 }
 
-// head is the length of a list in positions, how many are marked, and the tail:
-// the runs that are in no chunk yet. In memory, between two commits, the tail may
-// hold whole chunks too.
+// head holds a list's length, its marked count and the tail of runs not yet in a chunk. Between
+// commits the tail may contain full chunks.
 type head struct {
 	n, marked int64
 
 	start int64  // position of the tail's first run
 	tail  []byte // runs, chunk after chunk
-	runs  int    // in the chunk that is not full
+	runs  int    // in the partial chunk
 	last  run    // its newest
 	full  []cut  // where a full chunk of the tail ends
 }
@@ -134,7 +130,7 @@ func (h *head) add(r *run) {
 	}
 }
 
-// chunkAt is the chunk of the tail that holds a position.
+// chunkAt returns the tail chunk containing pos.
 func (h *head) chunkAt(pos int64) (start int64, b []byte) {
 	i, _ := slices.BinarySearchFunc(h.full, pos+1, func(c cut, end int64) int { return cmp.Compare(c.end, end) })
 	start, from, until := h.start, 0, len(h.tail)
@@ -147,11 +143,10 @@ func (h *head) chunkAt(pos int64) (start int64, b []byte) {
 	return start, h.tail[from:until]
 }
 
-// detailsKept is the memory that a tail keeps: a list that was busy for a second may not be
-// again.
+// detailsKept bounds the buffer that a tail retains after a burst.
 const detailsKept = 1 << 10
 
-// spill gives full chunks keys of their own. key is the head's.
+// spill moves full chunks to their own keys. key is the head's.
 func (h *head) spill(key []byte, d *writeBuffer) {
 	if len(h.full) == 0 {
 		return

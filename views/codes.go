@@ -6,14 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// CodeQuery is a question for codes that are not deleted. The filters are joined
-// by and; a zero filter filters nothing.
+// CodeQuery selects undeleted codes that match all non-zero filters.
 type CodeQuery struct {
 	Project  uint32 // required
 	Campaign uint32
-	// Standalone, without Campaign and Holder, asks for the codes that have no campaign.
+	// Standalone selects codes without a campaign, if Campaign and Holder are zero.
 	Standalone bool
-	// Holder's codes come in order of allocation, and Created is its instant.
+	// Holder selects a customer's codes in assignment order; Created is then the assignment time.
 	Holder coupon.ID
 
 	// From and Until bound Created, unix milliseconds: [From, Until). A zero Until
@@ -34,13 +33,13 @@ type CodeRef struct {
 	Created int64 // unix milliseconds
 }
 
-// CodePage is an answer.
+// CodePage is a page of codes.
 type CodePage struct {
 	PageInfo
 	Codes []CodeRef
 	// At has the position of each of Codes.
 	At []Position
-	// Behind says that AsOf is the end: something that was written after it is missing.
+	// Behind reports that records after AsOf are not yet indexed.
 	Behind bool
 }
 
@@ -100,7 +99,7 @@ func (sn *snapshot) codeRef(it *item, held bool) (CodeRef, error) {
 	}
 	slot, ordinal, ok := sn.v.followers[it.shard].src.Place(uint32(it.first))
 	if !ok {
-		return CodeRef{}, ErrNotReady // the shard is being replaced under us
+		return CodeRef{}, ErrNotReady // the shard is being replaced
 	}
 	return CodeRef{it.shard, slot, ordinal, it.stamp}, nil
 }

@@ -14,35 +14,32 @@ type Counts struct {
 	// Codes. Deleted ones include those of an ended campaign. All of these are zero
 	// for a customer.
 	Issued, Deleted, Disabled int64
-	Held                      int64 // that somebody has now
-	LimitsChanged             int64 // how often a code got another number of uses
-	ValidityChanged           int64 // how often a code was told to be off or on, or got another end
+	Held                      int64 // currently assigned
+	LimitsChanged             int64 // changes to a code's usage limit
+	ValidityChanged           int64 // enables, disables and expiry changes
 
-	Redemptions int64 // ever made
-	RolledBack  int64 // of those, wholly given back
-	Rollbacks   int64 // records, the partial ones too
+	Redemptions int64 // including those rolled back
+	RolledBack  int64 // fully rolled back
+	Rollbacks   int64 // including partial ones
 
-	// Orders are those redeemed on, each once, however many codes it had; Order is the sum
-	// of their amounts. OrdersBack and OrderBack are what of both is over: everything that
-	// was redeemed on the order here was given back.
+	// Orders counts distinct orders with redemptions, and Order sums their amounts. OrdersBack and
+	// OrderBack cover those whose redemptions in this scope are all rolled back.
 	Orders, OrdersBack int64
 	Order, OrderBack   int64
-	// Foreign and ForeignBack are those of Orders and OrdersBack that are in another currency than the project's: their
-	// amounts are in no sum.
+	// Foreign and ForeignBack count the foreign-currency orders in Orders and OrdersBack. Their
+	// amounts are not summed.
 	Foreign, ForeignBack int64
 
-	Discount int64 // taken off them
-	// DiscountBack is the part of Discount whose redemptions were given back, or goods that
-	// it was for.
+	Discount int64
+	// DiscountBack is the part of Discount reversed by rollbacks or returns.
 	DiscountBack int64
 
-	// Credits of gift cards. Points are no money: what moved them is in their own
-	// accounts, those of coupon.Points.
+	// Gift card credits. Points are accounted separately, under coupon.Points.
 	Gift                  int64 // credits spent
-	GiftBack              int64 // credits given back
-	CreditsIn, CreditsOut int64 // balance added and removed by hand
+	GiftBack              int64 // credits refunded
+	CreditsIn, CreditsOut int64 // manual balance adjustments
 
-	First, Last int64 // instants of the first and the newest redemption; 0 without
+	First, Last int64 // times of the first and last redemption; 0 if none
 }
 
 func (c *Counts) list() [22]*int64 {
@@ -70,7 +67,7 @@ func (c *Counts) decode(b []byte) error {
 	return end(&in)
 }
 
-// foreign is 1 for a record of an order in another currency than the project's.
+// foreign returns 1 for a foreign-currency order, otherwise 0.
 func foreign(rec *shard.Record) int64 {
 	if rec.Flags&shard.RecordForeign != 0 {
 		return 1
@@ -78,7 +75,6 @@ func foreign(rec *shard.Record) int64 {
 	return 0
 }
 
-// redeemed counts one redemption.
 func (c *Counts) redeemed(rec *shard.Record) {
 	c.Redemptions++
 	if hasOrder(rec) {
@@ -94,10 +90,11 @@ func (c *Counts) redeemed(rec *shard.Record) {
 	c.Last = rec.Stamp
 }
 
-// rolledBack counts one rollback of a redemption, whole or in part. over: nothing is left
-// on its order here.
+// rolledBack counts a full or partial rollback. over means that the order has no redemptions left
+// in this scope.
 func (c *Counts) rolledBack(back, redemption *shard.Record, over bool) {
-	if by, ok := back.Replaced(); !ok || by.Next == (coupon.ID{}) { // else the order was changed, and the code stays with it
+	// otherwise the code carries over to the updated order
+	if by, ok := back.Replaced(); !ok || by.Next == (coupon.ID{}) {
 		c.Rollbacks++
 		if back.Flags&shard.RecordEnd != 0 {
 			c.RolledBack++
@@ -112,8 +109,8 @@ func (c *Counts) rolledBack(back, redemption *shard.Record, over bool) {
 	}
 }
 
-// leaveReplaced has an order that was changed count as it is now alone, not also as it was: what came back was never the
-// customer's. It takes back what redeemed and rolledBack have counted of it. over is as there.
+// leaveReplaced undoes the counting of a redemption and its rollback when an order update replaced
+// it, so that only the current order counts.
 func (c *Counts) leaveReplaced(back, redemption *shard.Record, over bool) {
 	by, ok := back.Replaced()
 	if !ok {
@@ -137,7 +134,6 @@ func (c *Counts) leaveReplaced(back, redemption *shard.Record, over bool) {
 	}
 }
 
-// add sums what several shards know.
 func (c *Counts) add(o *Counts) {
 	from := o.list()
 	first, last := c.First, c.Last
@@ -155,7 +151,7 @@ func (v *Views) ProjectCounts(project uint32) (c Counts, asOf int64, err error) 
 	return v.counts(projectScope(project))
 }
 
-// CampaignCounts sums over a campaign; 0 are the codes without one.
+// CampaignCounts sums over a campaign; 0 selects standalone codes.
 func (v *Views) CampaignCounts(project, campaign uint32) (c Counts, asOf int64, err error) {
 	return v.counts(campaignScope(project, campaign))
 }

@@ -7,22 +7,21 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// elsewhereMax bounds the orders of others that are looked at for one customer.
+// elsewhereMax bounds the other customers' orders examined for one customer.
 const elsewhereMax = 50
 
-// CustomerSums are the counts of a customer, and the newest of the orders in them.
+// CustomerSums holds a customer's counts and latest order.
 type CustomerSums struct {
 	Counts
 	LastOrder     int64 // its amount, in minor units
-	LastOrderDate int64 // when something was redeemed on it; 0 without an order
-	// Gifts is what gift cards paid by their currencies, less what was given back, where Gift and GiftBack do not have it: see
+	LastOrderDate int64 // 0 without an order
+	// Gifts holds, by currency, the net gift card payments not included in Gift and GiftBack. See
 	// paysApart.
 	Gifts map[uint16]int64
 }
 
-// CustomerPast are the counts alone, which is what a redemption asks for.
-// order is the name of an order that is left out: the one that the redemption is for. Orders of
-// somebody else that the customer redeemed on are among them, without their amounts.
+// CustomerPast returns a customer's counts for evaluating a redemption, excluding the named order.
+// Other customers' orders that they redeemed on are counted without amounts.
 func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c Counts, err error) {
 	err = v.read(func(sn *snapshot) error {
 		for _, id := range ids {
@@ -46,8 +45,8 @@ func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c 
 	return c, err
 }
 
-// ordersElsewhere counts orders of somebody else on which something stands that the customer
-// redeemed. Beyond elsewhereMax it is no matter how many there are.
+// ordersElsewhere counts, up to elsewhereMax, other customers' orders with an active redemption by
+// this customer.
 func (sn *snapshot) ordersElsewhere(project uint32, but []byte, ids []coupon.ID) (n int64, err error) {
 	plan := listPlan{classes: []class{classElsewhere}}
 	var streams []*stream
@@ -59,7 +58,7 @@ func (sn *snapshot) ordersElsewhere(project uint32, but []byte, ids []coupon.ID)
 		streams = append(streams, of...)
 	}
 	if len(streams) == 0 {
-		return 0, nil // as for nearly everybody
+		return 0, nil
 	}
 	var rec shard.Record
 	seen := map[string]bool{string(but): true}
@@ -87,8 +86,8 @@ func (sn *snapshot) ordersElsewhere(project uint32, but []byte, ids []coupon.ID)
 	return n, nil
 }
 
-// standsElsewhere reports an order that is another person's, goes on, and has a redemption of one
-// of the customers that was not given back.
+// standsElsewhere reports whether an uncanceled order of another customer has an active redemption
+// by one of ids.
 func (sn *snapshot) standsElsewhere(order scope, ids []coupon.ID) (bool, error) {
 	var rec shard.Record
 	newest, err := sn.newestSale(order)
@@ -123,7 +122,7 @@ func (sn *snapshot) standsElsewhere(order scope, ids []coupon.ID) (bool, error) 
 	return false, nil
 }
 
-// leaveOut takes an order out of the sums of its customers.
+// leaveOut subtracts an order from its customer's sums.
 func (c *Counts) leaveOut(sn *snapshot, order scope, ids []coupon.ID) error {
 	newest, err := sn.newestSale(order)
 	if err != nil {
@@ -163,7 +162,6 @@ func (c *Counts) leaveOut(sn *snapshot, order scope, ids []coupon.ID) error {
 	return nil
 }
 
-// ofCustomer adds what the shards know of one id.
 func (c *Counts) ofCustomer(sn *snapshot, s scope) error {
 	for i := range sn.v.followers {
 		var one Counts
@@ -175,8 +173,7 @@ func (c *Counts) ofCustomer(sn *snapshot, s scope) error {
 	return nil
 }
 
-// CustomerCounts sums over the redemptions of a customer of the project, under all ids
-// that are given, at one instant.
+// CustomerCounts sums over all the given IDs of a customer, in one snapshot.
 func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums, asOf int64, err error) {
 	err = v.read(func(sn *snapshot) error {
 		asOf = sn.asOf
@@ -207,12 +204,11 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 	return c, asOf, err
 }
 
-// findLastOrder reads redemptions that were not given back, the newest first, until there is
-// one on an order. That is nearly always the first. The amount is of the newest one in the project's currency. An order from
-// before the shop moved here was written down later than it was placed.
+// findLastOrder scans active entries, newest first, for the latest order; the amount comes from the
+// latest in the project's currency. Historical orders are recorded later than they were placed.
 func (c *CustomerSums) findLastOrder(sn *snapshot, m *merge) error {
 	var rec shard.Record
-	amountOf := int64(0) // when the order was placed that has the amount
+	amountOf := int64(0) // date of the order that supplied the amount
 	for range scanMax {
 		it, ok, err := m.peek()
 		if err != nil || !ok || amountOf != 0 && it.stamp <= amountOf {

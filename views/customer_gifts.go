@@ -7,16 +7,16 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// A customer may have gift cards in several currencies, which no sum adds up. What cards in the project's currency pay for
-// orders is in the counts of the customer. Everything else has counts of its own by currency, which few customers have.
+// A customer's counts include gift card payments for orders in the project's currency. Other
+// payments, which are rare, are counted per currency.
 
-// paysApart reports a payment by a card that is not in the counts of the customer: for an order in another currency than the
-// project's, or for none, where no record says which currency the project has.
+// paysApart reports whether a card payment is counted per currency: its order is foreign, or it has
+// no order, so the record does not reveal the project's currency.
 func paysApart(red *shard.Record) bool {
 	return red.Customer != (coupon.ID{}) && red.Money() != 0 && (foreign(red) != 0 || !hasOrder(red)) && !red.IsPast()
 }
 
-// paidApart counts such a payment, or with a negative amount what was given back of it.
+// paidApart counts a per-currency payment, or a refund if amount is negative.
 func (p *projector) paidApart(red *shard.Record, amount int64) error {
 	if !paysApart(red) {
 		return nil

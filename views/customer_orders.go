@@ -7,27 +7,27 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Several requests may redeem on one order, say a discount code and then a gift card. Each counts as an order in what the
-// follower sums up, until the shop says that the order is paid. Whoever reads a customer's sums has it once.
+// The follower counts each request on an order as a separate order until it is paid. Reads of a
+// customer's sums deduplicate them.
 
-// orderAt is an order in one shard. Its follower knows no other's redemptions.
+// orderAt identifies an order within one shard.
 type orderAt struct {
 	shard int
 	name  string
 }
 
-// requestOn is what one request says of an order.
+// requestOn is an order as reported by one request.
 type requestOn struct {
 	id      coupon.ID
 	amount  int64
-	foreign int64 // 1 if that is in another currency than the project's
+	foreign int64 // 1 for a foreign currency
 }
 
-// countOnce takes out of a customer's sums what several requests for one order have in them too often. but is the name of
-// an order that is left out anyway. The newest orderExactMax redemptions are looked at.
+// countOnce deduplicates orders among the newest orderExactMax redemptions, skipping the named
+// order, which the caller excludes.
 func (c *Counts) countOnce(sn *snapshot, project uint32, but []byte, ids []coupon.ID) error {
 	if c.Orders-c.OrdersBack < 2 {
-		return nil // as of most customers
+		return nil
 	}
 	plan := listPlan{classes: classesOf[Redemptions], sel: selectUnmarked}
 	var streams []*stream
@@ -73,13 +73,13 @@ func (c *Counts) countOnce(sn *snapshot, project uint32, but []byte, ids []coupo
 			c.Order -= r.amount
 			others += r.foreign
 		}
-		c.Foreign -= min(others, int64(len(requests)-1)) // one counts on, in the project's currency if any is
+		c.Foreign -= min(others, int64(len(requests)-1)) // keep one, preferring the project's currency
 		c.Order += slices.MaxFunc(requests, func(a, b requestOn) int { return int(min(max(a.amount-b.amount, -1), 1)) }).amount
 	}
 	return nil
 }
 
-// isSettled reports an order that counts as the shop says, and not as it was redeemed on.
+// isSettled reports whether an order is counted from its sale record instead of its redemptions.
 func (sn *snapshot) isSettled(shardAt int, order scope) (bool, error) {
 	sales, err := sn.list(shardAt, order, classSales)
 	if err != nil || sales.head.n == 0 {

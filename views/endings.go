@@ -12,28 +12,23 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Codes are found by their last characters: that is what people see who do not see codes, and what
-// is left of a torn slip. The codes of a shard are numbered in order of creation. When endingBlock
-// of them are there, one value for each of 256 parts of a hash says which of them end how. A question
-// reads the values of one part, which lie beside each other, and looks at the codes that are in
-// no block yet.
+// The suffix index finds masked or partly legible codes. Codes are grouped in creation order into
+// blocks of endingBlock, and each full block is stored as 256 partitions by suffix hash. A query
+// reads one partition's adjacent values and scans the codes of the partial block.
 
 const (
-	// endingChars are the characters by which a code is found.
 	endingChars = 4
-	// endingCharsMin is how long such a code is: the end of a shorter one would tell too much of it.
+	// endingCharsMin is the shortest indexed code. A suffix would reveal too much of a shorter one.
 	endingCharsMin = 8
-	// endingShift: a block is 8,192 codes, which are looked at within some milliseconds.
+	// endingShift gives blocks of 8,192 codes, which take a few milliseconds to scan.
 	endingShift = 13
 	endingBlock = 1 << endingShift
-	// endingParts is how many values a block has.
 	endingParts = 1 << 8
-	// endingsMax bounds the codes that one question looks at: as many of ten million end alike
-	// where codes are numbers.
+	// endingsMax bounds the candidates per query, enough for ten million numeric codes.
 	endingsMax = 4096
 )
 
-// endingOf is the hash of a code's end, without a look at capitals.
+// endingOf returns the case-insensitive hash of a code's suffix.
 func endingOf(code []byte) (hash uint32, ok bool) {
 	if utf8.RuneCount(code) < endingCharsMin {
 		return 0, false
@@ -55,10 +50,11 @@ func hashEnding(end []byte) uint32 {
 	return uint32(xxhash.Sum64(folded))
 }
 
-// endingEntry has the lower 19 bits of a hash, whose upper 8 are in the key, and a place in the block.
+// endingEntry packs the low 19 bits of the hash with an index in the block. The high 8 bits are in
+// the key.
 func endingEntry(hash uint32, at int) uint32 { return hash<<endingShift | uint32(at) }
 
-// issuedUpTo notes how many codes there are, and writes down the ends of those of full blocks.
+// issuedUpTo records the code count and indexes newly completed blocks.
 func (p *projector) issuedUpTo(codes uint64) error {
 	before := p.mark.codes
 	p.mark.codes = codes
@@ -72,8 +68,8 @@ func (p *projector) issuedUpTo(codes uint64) error {
 
 func (p *projector) writeEndings(n uint32) error {
 	var hashes [endingBlock]uint32
-	var long [endingBlock]bool  // a code that is found by its end
-	var begins [endingParts]int // of the parts, counted in entries
+	var long [endingBlock]bool  // long enough to index
+	var begins [endingParts]int // partition offsets, in entries
 	for i := 0; i < endingBlock; i += yieldKeys {
 		runtime.Gosched()
 		at := i
@@ -117,9 +113,8 @@ func lookAt(src Source, ordinal uint32, look *shard.Look) bool {
 	return look.View.Found
 }
 
-// CodesEnding returns codes of a project whose last four characters are these, the newest of
-// each shard first, at most limit of each. Deleted ones are among them: wanted says which are
-// meant.
+// CodesEnding returns a project's codes with a four-character suffix, up to limit per shard, newest
+// first. Deleted codes are included unless wanted rejects them.
 func (v *Views) CodesEnding(project uint32, end string, limit int, wanted func(*shard.CodeView) bool) (found []CodeRef, err error) {
 	if utf8.RuneCountInString(end) != endingChars {
 		return nil, nil
@@ -141,7 +136,6 @@ func (v *Views) CodesEnding(project uint32, end string, limit int, wanted func(*
 	return found, nil
 }
 
-// endingSearch looks for an end in one shard.
 type endingSearch struct {
 	src     Source
 	shard   int
@@ -188,7 +182,6 @@ func (s *endingSearch) run(sn *snapshot) error {
 	return it.Error()
 }
 
-// ask looks at a code whose end may be the one.
 func (s *endingSearch) ask(ordinal uint32) {
 	s.looked++
 	if !lookAt(s.src, ordinal, &s.look) || s.look.View.Project != s.project {

@@ -116,8 +116,7 @@ func (b *filterBlock) has(h keyHash) bool {
 	return missing == 0
 }
 
-// scan reads a few more of the heads and counts that the store has. The follower
-// adds those that it makes meanwhile itself.
+// scan loads the next stored keys. The follower inserts new keys itself.
 func (s *existenceFilter) scan(r pebble.Reader) error {
 	if len(s.unread) == 0 {
 		return nil
@@ -142,8 +141,7 @@ func (s *existenceFilter) scan(r pebble.Reader) error {
 	return it.Close()
 }
 
-// isListHead tells the head of a list from its chunks and marks, which have a
-// number behind the part.
+// isListHead distinguishes heads from chunk and mark keys, which end in a number.
 func isListHead(key []byte) bool {
 	n := 3 + scopeBytes(key[3])
 	return len(key) == n+2 && key[n+1] == partHead

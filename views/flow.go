@@ -7,22 +7,21 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// Moved sums up what changed the balances of gift cards, in minor units of one
-// currency. No sum is negative. They wrap at 2^63, which takes a thousand cards of
-// coupon.AmountMax.
+// Moved sums gift card balance movements in minor units of one currency. Sums are non-negative and
+// wrap at 2^63, about a thousand times coupon.AmountMax.
 type Moved struct {
 	Issued   int64 // with new cards: created, generated, imported
-	Added    int64 // to cards that were there
+	Added    int64 // to existing cards
 	Removed  int64 // from them
 	Redeemed int64
-	Refunded int64 // given back by rollbacks
-	Deleted  int64 // what was on cards that were deleted, alone or with their campaign
+	Refunded int64 // by rollbacks
+	Deleted  int64 // balances of cards deleted individually or with their campaign
 
-	// Parts of the first three, by their causes.
+	// Breakdown of Issued, Added and Removed by cause.
 	IssuedSold, AddedSold, AddedGoodwill, AddedReplaced, RemovedCanceled, RemovedReplaced int64
 }
 
-// Owed is what the cards hold after all that.
+// Owed returns the resulting liability.
 func (m *Moved) Owed() int64 {
 	return m.Issued + m.Added - m.Removed - m.Redeemed + m.Refunded - m.Deleted
 }
@@ -32,7 +31,7 @@ func (m *Moved) list() [12]*int64 {
 		&m.IssuedSold, &m.AddedSold, &m.AddedGoodwill, &m.AddedReplaced, &m.RemovedCanceled, &m.RemovedReplaced}
 }
 
-// add adds o so many times: -1 takes it away.
+// add adds o multiplied by times.
 func (m *Moved) add(o *Moved, times int64) {
 	from := o.list()
 	for i, v := range m.list() {
@@ -40,17 +39,15 @@ func (m *Moved) add(o *Moved, times int64) {
 	}
 }
 
-// flow is what moved the balances of one scope in one currency, a step for each
-// instant at which something did. It begins with the sum of all before it, so that
-// what was owed at any instant is read from one key.
+// flow holds the balance movements of one scope and fund, one step per timestamp. Each chunk starts
+// with the running total, so the liability at any time is read from one key.
 //
-// As in a list the newest steps are in the head, and full chunks have keys of their
-// own. A chunk is cut off when a step begins behind it, and not before: so what it
-// holds depends on the records alone (V1).
+// The newest steps are in the head. A chunk is split off only once a later step exists, so its
+// content depends only on the records (V1).
 type flow struct {
-	ended  bool // the campaign is: what comes back to its cards is gone at once
+	ended  bool // campaign deleted: refunds are written off immediately
 	before Moved
-	steps  []step // in ascending order of their instants, none twice
+	steps  []step // strictly ascending by timestamp
 }
 
 type step struct {
@@ -58,14 +55,14 @@ type step struct {
 	Moved
 }
 
-// flowSteps is how many steps one key holds: about 250 bytes, written with every
-// batch in which a card was used.
+// flowSteps is the number of steps per key, about 250 bytes, rewritten by each commit that touches
+// a card.
 const flowSteps = 32
 
 // reset makes f empty and keeps its memory.
 func (f *flow) reset() { *f = flow{steps: f.steps[:0]} }
 
-// move adds to the newest instant, or begins one.
+// move adds m to the step for stamp, appending one if needed.
 func (f *flow) move(stamp int64, m *Moved) {
 	if n := len(f.steps); n == 0 || f.steps[n-1].stamp != stamp {
 		f.steps = append(f.steps, step{stamp: stamp})
@@ -73,7 +70,7 @@ func (f *flow) move(stamp int64, m *Moved) {
 	f.steps[len(f.steps)-1].add(m, 1)
 }
 
-// until sums up everything that moved before an instant, as far as f has it.
+// until returns the total of the movements in f before stamp.
 func (f *flow) until(stamp int64) Moved {
 	sum := f.before
 	for i := 0; i < len(f.steps) && f.steps[i].stamp < stamp; i++ {
@@ -82,7 +79,7 @@ func (f *flow) until(stamp int64) Moved {
 	return sum
 }
 
-// spill gives full chunks keys of their own. key is the head's.
+// spill moves full chunks to their own keys. key is the head's.
 func (f *flow) spill(key []byte, d *writeBuffer) {
 	var space [keyBytesMax]byte
 	front := append(space[:0], key[:len(key)-1]...)

@@ -16,13 +16,12 @@ import (
 )
 
 const (
-	// stepRecords are projected at most before somebody else may replace the store.
+	// stepRecords bounds the records projected while holding the store's read lock.
 	stepRecords = 512
-	// bufferedMax is how long records wait for others to be written with, while a journal
-	// grows quickly. A list to which many of them go is written once, and of a large
-	// write a key costs a third.
+	// bufferedMax bounds buffering under load. Batching coalesces list updates and cuts the cost
+	// per key to a third.
 	bufferedMax = time.Second
-	// scarcePause is how often a follower looks whether the disk has room again.
+	// scarcePause is the polling interval while disk space is low.
 	scarcePause = time.Second
 	// yieldRecords is the number of records projected between yields: about 100 µs of work.
 	yieldRecords = 128
@@ -32,8 +31,7 @@ const (
 	endOfJournal = math.MaxUint64
 )
 
-// errHistory: the shard has another record where the view ends. The shard was
-// restored to another point; the view is of a history that did not happen.
+// errHistory means that the shard's record at the watermark differs, as after a restore.
 var errHistory = errors.New("views: the view is ahead of another history")
 
 // follower projects one shard's journal (V5).
@@ -44,7 +42,7 @@ type follower struct {
 	wake  chan struct{}
 
 	waiting atomic.Int64  // callers of WaitFor
-	urgent  chan struct{} // ends a rest; room for one
+	urgent  chan struct{} // interrupts a pause; capacity 1
 
 	// The fields below belong to the follower's goroutine.
 	p             *projector
@@ -52,14 +50,14 @@ type follower struct {
 	journal       journalReader
 	rec           shard.Record
 	throttle      throttle
-	bufferedSince time.Time // when the first record came that is not written yet
-	begun         uint64    // how far the journal was when this store was opened
+	bufferedSince time.Time // arrival of the oldest uncommitted record
+	begun         uint64    // journal length when the store was opened
 
 	exists atomic.Pointer[existenceFilter] // that of p
 
 	mu        sync.Mutex
 	published watermark     // guarded by mu
-	verified  bool          // the shard tells the same story up to published; guarded by mu
+	verified  bool          // the journal matches up to published; guarded by mu
 	caughtUp  bool          // published has reached begun; guarded by mu
 	wanted    uint64        // lowest sequence awaited since changed was last closed; guarded by mu
 	changed   chan struct{} // closed when the fields above change; guarded by mu
@@ -76,7 +74,7 @@ func (f *follower) follow() {
 	defer f.finish()
 	for f.v.running.Err() == nil {
 		if f.v.cfg.Scarce() {
-			f.announce() // nobody is to wait for it
+			f.announce() // fail the waiters
 			f.pause(scarcePause)
 			continue
 		}
@@ -86,7 +84,7 @@ func (f *follower) follow() {
 		more := f.step()
 		f.pause(f.throttle.rest(time.Since(start), last-min(f.reached(), last)))
 		if more {
-			runtime.Gosched() // whoever redeems goes first
+			runtime.Gosched() // yield to redemptions
 			continue
 		}
 		select {
@@ -96,7 +94,7 @@ func (f *follower) follow() {
 	}
 }
 
-// reached is the newest record that was projected, written or not.
+// reached returns the last projected sequence, committed or not.
 func (f *follower) reached() uint64 {
 	if f.p == nil {
 		return 0
@@ -104,7 +102,7 @@ func (f *follower) reached() uint64 {
 	return f.p.mark.seq
 }
 
-// finish writes what is left, so that the next start goes on from here.
+// finish commits buffered records on shutdown.
 func (f *follower) finish() {
 	f.v.mu.RLock()
 	defer f.v.mu.RUnlock()
@@ -121,7 +119,7 @@ func (f *follower) finish() {
 	}
 }
 
-// pause returns after d, or when somebody waits for the view.
+// pause sleeps for d, or until a caller waits for the view.
 func (f *follower) pause(d time.Duration) {
 	if d == 0 || f.waiting.Load() > 0 {
 		return
@@ -135,8 +133,7 @@ func (f *follower) pause(d time.Duration) {
 	}
 }
 
-// step projects some records; more says that there is more to do. After an error the
-// view cannot be trusted any more.
+// step projects some records and reports whether more remain. An error triggers a rebuild.
 func (f *follower) step() (more bool) {
 	f.v.mu.RLock()
 	defer f.v.mu.RUnlock()
@@ -148,16 +145,15 @@ func (f *follower) step() (more bool) {
 		more, err = f.project(last)
 	}
 	if err != nil {
-		f.generation = -1 // what was projected since the last commit may be a part of a record
+		f.generation = -1 // the buffer may hold a partial record
 		f.v.damaged(f.v.generation, err)
 		return false
 	}
 	return more
 }
 
-// ready sees to it that the view may go on from where it is, and returns how far
-// the journal is. A shard that is behind the view is still replaying: it comes
-// back with the next Notify.
+// ready verifies that projection can resume and returns the journal's last sequence. A shard behind
+// the view is still replaying and is rechecked on the next Notify.
 func (f *follower) ready() (last uint64, err error) {
 	if f.generation != f.v.generation {
 		if err := f.restart(); err != nil {
@@ -172,14 +168,14 @@ func (f *follower) ready() (last uint64, err error) {
 	return last, f.verify()
 }
 
-// isReady reports that what the follower has published answers questions.
+// isReady reports whether the view can serve queries.
 func (f *follower) isReady() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.verified && f.caughtUp
 }
 
-// restart begins where the store ends.
+// restart resumes from the stored watermark.
 func (f *follower) restart() error {
 	var mark watermark
 	b, closer, err := f.v.db.Get(watermarkKey(f.shard))
@@ -199,8 +195,8 @@ func (f *follower) restart() error {
 	return nil
 }
 
-// verify compares the newest record in the view with the shard's own, once after
-// every time the shard was behind.
+// verify compares the record at the watermark with the shard's, once each time the shard catches
+// up.
 func (f *follower) verify() error {
 	f.mu.Lock()
 	done := f.verified
@@ -219,7 +215,7 @@ func (f *follower) verify() error {
 	return nil
 }
 
-// checkOf is what tells one history's record from another's.
+// checkOf hashes a record to detect divergent histories.
 func checkOf(r *shard.Record) uint64 {
 	le := binary.LittleEndian
 	b := make([]byte, 0, 72)
@@ -230,7 +226,7 @@ func checkOf(r *shard.Record) uint64 {
 	return xxhash.Sum64(b)
 }
 
-// project projects records up to last, and writes them when it is time to (V2).
+// project projects records up to last and commits when due (V2).
 func (f *follower) project(last uint64) (more bool, err error) {
 	if err := f.p.exists.scan(f.v.db); err != nil {
 		return false, err
@@ -290,7 +286,7 @@ func (f *follower) releasesWaiter(last uint64) bool {
 	return f.waiting.Load() > 0 && f.p.mark.seq >= min(f.wanted, last)
 }
 
-// publish tells the waiters how far the view is.
+// publish exposes the committed watermark to waiters.
 func (f *follower) publish(verified bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -299,7 +295,7 @@ func (f *follower) publish(verified bool) {
 	f.announceLocked()
 }
 
-// unpublish: the view begins again from nothing.
+// unpublish resets the published state for a rebuild.
 func (f *follower) unpublish() {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -7,36 +7,34 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// The key space. All numbers are big-endian, so that keys sort as numbers do;
-// shard is the position of the source in Config.Sources, 16 bits.
+// Key layout. Numbers are big-endian; shard is a 16-bit index into Config.Sources.
 //
 //	01                                    format version, number of shards
 //	02 shard                              watermark
-//	10 shard list 00                      head of a list: its length, its marks, its newest runs
-//	10 shard list 01 position48           a chunk of runs that begins there
-//	10 shard list 02 block48              marks of 512 positions, one bit each
-//	10 shard list 03 number48             how many are marked of 16,384 positions
-//	10 shard list 04 number48             the same of 524,288 positions
-//	20 shard campaign32 slot16 ordinal32  a code that is disabled, held, or a deleted card
+//	10 shard list 00                      list head: length, marked count, newest runs
+//	10 shard list 01 position48           chunk of runs starting at position
+//	10 shard list 02 block48              mark bits for 512 positions
+//	10 shard list 03 number48             marked count of 16,384 positions
+//	10 shard list 04 number48             marked count of 524,288 positions
+//	20 shard campaign32 slot16 ordinal32  disabled or assigned code, or deleted card
 //	21 shard scope                        counts
-//	22 shard scope minute32               counts of one minute
-//	23 shard scope currency16 00          what moved the balances of gift cards: the newest
-//	23 shard scope currency16 01 stamp48  a chunk of that, which begins then
-//	24 shard order64                      what was given back of an order, while something is left
-//	25 shard part8 block32                which codes of a block end how: see endings.go
-//	26 shard project32 quarter32 branch32 till32 currency16  takings of a quarter of an hour
+//	22 shard scope minute32               counts for one minute
+//	23 shard scope currency16 00          newest balance movements
+//	23 shard scope currency16 01 stamp48  chunk of movements starting at stamp
+//	24 shard order64                      rollback bitmap of a partly rolled back order
+//	25 shard part8 block32                suffix index partition
+//	26 shard project32 quarter32 branch32 till32 currency16 member32  15-minute takings
 //
-// A list is a scope and a class byte. A scope is one of
+// A list is a scope followed by a class byte. Scopes:
 //
-//	01 project32                   everything in a project
-//	02 project32 campaign32        a campaign; 0 for codes without one
-//	03 project32 slot16 ordinal32  a code
-//	04 project32 customer64        a customer: slot in the upper 16 bits
-//	05 order128                    an order: SHA-256 of the project and its name
-//	06 project32 customer64 currency16  what cards of a currency paid for a customer: counts alone
+//	01 project32                        project
+//	02 project32 campaign32             campaign; 0 for standalone codes
+//	03 project32 slot16 ordinal32       code
+//	04 project32 customer64             customer, with the slot in the high 16 bits
+//	05 order128                         order: SHA-256 of project and name
+//	06 project32 customer64 currency16  a customer's card payments; counts only
 //
-// The first byte of a scope tells its length, so no key is a prefix of another
-// list's keys.
+// A scope's first byte determines its length, so no key is a prefix of another list's keys.
 const (
 	keyMeta      = 0x01
 	keyWatermark = 0x02
@@ -64,8 +62,7 @@ const (
 	scopeOfGifts    = 0x06
 )
 
-// class is what a list holds. Records are kept apart by kind, so that every
-// useful union of them is a merge of lists without a filter.
+// class partitions records by kind, so that every useful union is an unfiltered merge.
 type class byte
 
 const (
@@ -74,24 +71,23 @@ const (
 	classBack      class = 2 // rollbacks of discounts
 	classGiftBack  class = 3 // rollbacks of gift cards
 	classLedger    class = 4 // other entries of a card's ledger: issue, balance
-	classOther     class = 5 // created, switched, updated, deleted
+	classOther     class = 5 // created, enabled, disabled, updated, deleted
 	classCustomers class = 6 // creations of customers
-	classCodes     class = 7 // codes in order of creation; of a holder: of allocation
+	classCodes     class = 7 // codes in creation order; for a holder, in assignment order
 
 	classPublications class = 9
-	classSales        class = 8  // orders of the shop, each once; of an order: every record
-	classReferred     class = 10 // events of customers who were brought by a referral code
-	classElsewhere    class = 11 // of a customer: records by which the order of somebody else was redeemed on
+	classSales        class = 8  // each order once; in an order scope, every sale record
+	classReferred     class = 10 // events of referred customers
+	classElsewhere    class = 11 // a customer's redemptions on other customers' orders
 )
 
 // keyBytesMax is the length of the longest keys: parts of an order's list.
 const keyBytesMax = 3 + 1 + orderHashBytes + 1 + 1 + numberBytes
 
-// orderHashBytes of SHA-256: order ids come from outside, and nobody shall be
-// able to make two that share a list.
+// orderHashBytes truncates SHA-256. Order IDs are untrusted, so the hash must resist collisions.
 const orderHashBytes = 16
 
-// scope names whose list or count it is. It is comparable.
+// scope identifies the owner of a list or count. It is comparable.
 type scope struct {
 	n uint8
 	b [1 + orderHashBytes]byte
@@ -103,7 +99,6 @@ func newScope(kind byte, parts ...byte) (s scope) {
 	return s
 }
 
-// scopeBytes is the length of the scopes of a kind.
 func scopeBytes(kind byte) int {
 	switch kind {
 	case scopeOfProject:
@@ -121,7 +116,7 @@ func scopeBytes(kind byte) int {
 	}
 }
 
-// isOnce: of a code or an order, of which there are many with one entry each.
+// isOnce reports whether s is a code or order scope, most of which have one entry.
 func (s *scope) isOnce() bool { return s.b[0] == scopeOfCode || s.b[0] == scopeOfOrder }
 
 func (s scope) bytes() []byte { return s.b[:s.n] }
@@ -170,7 +165,7 @@ func orderScope(project uint32, source []byte) scope {
 	return newScope(scopeOfOrder, sum[:orderHashBytes]...)
 }
 
-// formerScope names the list of what had an id before a restore: one record, or all codes of a stack.
+// formerScope identifies the record, or stack of records, that had id before a restore.
 func formerScope(project uint32, id coupon.ID) scope {
 	return orderScope(project, binary.BigEndian.AppendUint64([]byte("\x00former\x00"), packID(id)))
 }
@@ -188,18 +183,18 @@ func appendShard(dst []byte, kind byte, shard int) []byte {
 
 func watermarkKey(shard int) []byte { return appendShard(nil, keyWatermark, shard) }
 
-// appendList appends the common front of a list's keys.
+// appendList appends a list's key prefix.
 func appendList(dst []byte, shard int, s scope, c class) []byte {
 	dst = appendShard(dst, keyList, shard)
 	return append(append(dst, s.bytes()...), byte(c))
 }
 
-// appendAt appends a part and a 48-bit number to the front of a list.
+// appendAt appends a part and a 48-bit number to a prefix.
 func appendAt(list []byte, part byte, n int64) []byte {
 	return append(list, part, byte(n>>40), byte(n>>32), byte(n>>24), byte(n>>16), byte(n>>8), byte(n))
 }
 
-// numberBytes is the length of what appendAt appends behind the part.
+// numberBytes is the size of the number that appendAt writes.
 const numberBytes = 6
 
 // numberOf reads the number at the end of a key made by appendAt.
@@ -226,12 +221,12 @@ func appendMinute(dst []byte, shard int, s scope, minute uint32) []byte {
 	return binary.BigEndian.AppendUint32(dst, minute)
 }
 
-// appendQuarter appends the common front of the takings of a quarter of an hour.
+// appendQuarter appends the key prefix of a quarter hour's takings.
 func appendQuarter(dst []byte, shard int, project uint32, quarter int64) []byte {
 	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(appendShard(dst, keyTakings, shard), project), uint32(quarter))
 }
 
-// appendFlow appends the common front of a flow's keys.
+// appendFlow appends a flow's key prefix.
 func appendFlow(dst []byte, shard int, s scope, of fund) []byte {
 	return binary.BigEndian.AppendUint16(append(appendShard(dst, keyFlow, shard), s.bytes()...), uint16(of))
 }
@@ -240,12 +235,12 @@ func appendReturned(dst []byte, shard int, order coupon.ID) []byte {
 	return binary.BigEndian.AppendUint64(appendShard(dst, keyReturned, shard), packID(order))
 }
 
-// appendEnding appends the common front of the keys of one part of the ends.
+// appendEnding appends the key prefix of a suffix partition.
 func appendEnding(dst []byte, shard int, part byte) []byte {
 	return append(appendShard(dst, keyEnding, shard), part)
 }
 
-// after returns the smallest key behind all that begin with prefix.
+// after returns the exclusive upper bound of keys with prefix.
 func after(prefix []byte) []byte {
 	end := append([]byte(nil), prefix...)
 	for i := len(end) - 1; i >= 0; i-- {

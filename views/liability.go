@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// LiabilityQuery asks what is owed on gift cards, and what changed it.
+// LiabilityQuery selects gift card liability and its movements.
 type LiabilityQuery struct {
 	Project  uint32
 	Campaign uint32 // 0: the whole project
@@ -18,19 +18,17 @@ type LiabilityQuery struct {
 	From, Until int64
 }
 
-// Liability is what is owed in one currency on gift cards whose money came from one origin, in
-// minor units.
+// Liability is the gift card liability for one currency and origin, in minor units.
 type Liability struct {
 	Currency uint16
 	Origin   shard.Origin
 	Opening  int64 // at From
 	Moved          // between the two
-	Closing  int64 // at Until: Opening and all that moved
+	Closing  int64 // at Until
 }
 
-// Liability answers in order of currencies, and of origins in each; one in which nothing moved before Until is
-// not there. It costs two reads for each, however many cards there are and however long
-// ago it was. asOf is as in ListPage.
+// Liability returns the liability sorted by currency and origin, omitting those with no movement
+// before Until. Each costs two reads, regardless of age or card count. asOf is as in ListPage.
 func (v *Views) Liability(q LiabilityQuery) (list []Liability, asOf int64, err error) {
 	until := q.Until
 	if until == 0 {
@@ -69,7 +67,6 @@ func (v *Views) Liability(q LiabilityQuery) (list []Liability, asOf int64, err e
 	return list, asOf, err
 }
 
-// addLiability adds what one shard knows of a fund.
 func addLiability(list []Liability, of fund, before, all *Moved) []Liability {
 	i, found := slices.BinarySearchFunc(list, of, func(l Liability, of fund) int {
 		return cmp.Or(cmp.Compare(l.Currency, of.currency()), cmp.Compare(l.Origin, of.origin()))
@@ -85,8 +82,7 @@ func addLiability(list []Liability, of fund, before, all *Moved) []Liability {
 	return list
 }
 
-// moved sums up what moved before an instant: in the newest steps, or else in the
-// chunk that holds the last step before it.
+// moved returns the total movements before until, from the head or a single chunk.
 func (sn *snapshot) moved(shard int, s scope, of fund, until int64) (Moved, error) {
 	var f flow
 	front := slices.Clip(appendFlow(nil, shard, s, of))

@@ -6,16 +6,15 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// list reads one list at one moment. It is not safe for concurrent use; close
-// gives its iterators back.
+// list reads a snapshot of one list. It is not safe for concurrent use and must be closed.
 type list struct {
 	r      pebble.Reader
 	prefix []byte
 	head   head
 
-	entries *pebble.Iterator // over chunks; lazily
-	chunk   []run            // the one that was read last
-	stored  bool             // entries stands at chunk
+	entries *pebble.Iterator // over chunks; opened lazily
+	chunk   []run            // last chunk read
+	stored  bool             // entries is positioned at chunk
 	marks   marks
 	key     []byte // scratch
 }
@@ -32,8 +31,7 @@ func (l *list) close() error {
 	return errors.Join(errs...)
 }
 
-// at reads the run that holds a position below head.n. Neighbours of what was
-// read before cost one step, anything else a search by key.
+// at reads the run containing pos. Adjacent chunks cost one iterator step, others a seek.
 func (l *list) at(pos int64, r *run) error {
 	if pos < 0 || pos >= l.head.n {
 		return errFormat
@@ -55,7 +53,6 @@ func (l *list) at(pos int64, r *run) error {
 	return nil
 }
 
-// has reports that the chunk which was read last holds a position.
 func (l *list) has(pos int64) bool {
 	n := len(l.chunk)
 	return n > 0 && pos >= l.chunk[0].start && pos < l.chunk[n-1].end()
@@ -104,8 +101,7 @@ func (l *list) seek(pos int64) bool {
 	return l.entries.SeekLT(l.key)
 }
 
-// first is the first position whose run satisfies yes, or head.n. Once a run
-// satisfies it, all later ones must.
+// first returns the first position whose run satisfies the monotonic predicate, or head.n.
 func (l *list) first(yes func(*run) bool) (int64, error) {
 	lo, hi := int64(0), l.head.n
 	var r run

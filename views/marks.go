@@ -6,18 +6,16 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// marks answers rank and select over the marked positions of a list: how many are
-// below a position, and which is the k-th marked or unmarked one. Both come down
-// through three levels of keys.
+// marks supports rank and select over a list's marked positions, using three levels of keys.
 type marks struct {
-	it *pebble.Iterator // over blocks and sums; lazily
+	it *pebble.Iterator // over blocks and sums; opened lazily
 
 	// The block that was read last.
 	cached bool
 	n      int64
 	block  block
 
-	// The answer that selectBit gave last, since pages ask for neighbours.
+	// The last result of selectBit, for sequential access.
 	known       bool
 	lastK, last int64
 	lastMarked  bool
@@ -59,7 +57,6 @@ func (l *list) walk(part byte, from, until int64, visit func(n int64, value []by
 	return it.Error()
 }
 
-// loadBlock reads the marks of a block.
 func (l *list) loadBlock(n int64) error {
 	if l.marks.cached && l.marks.n == n {
 		return nil
@@ -70,10 +67,10 @@ func (l *list) loadBlock(n int64) error {
 	})
 }
 
-// level is one of the steps in which a search comes down to a block.
+// level is one level of the mark index.
 type level struct {
 	part  byte
-	shift uint8 // a key stands for 1<<shift positions
+	shift uint8 // a key covers 1<<shift positions
 }
 
 // sums are the levels that hold counts, from the top; levels end with the blocks.
@@ -82,7 +79,7 @@ var (
 	levels = [...]level{{partTop, topShift}, {partSuper, superShift}, {partBlock, blockShift}}
 )
 
-// countOf reads how many are marked from the value of a key.
+// countOf decodes a value's marked count.
 func (v level) countOf(value []byte) (int64, error) {
 	if v.part == partBlock {
 		var b block
@@ -94,7 +91,7 @@ func (v level) countOf(value []byte) (int64, error) {
 	return s.marked, err
 }
 
-// rank is how many of the positions below pos are marked.
+// rank returns the number of marked positions below pos.
 func (l *list) rank(pos int64) (ones int64, err error) {
 	switch {
 	case l.head.marked == 0 || pos <= 0:
@@ -131,8 +128,7 @@ func (b *block) below(bit int64) (n int64) {
 	return n
 }
 
-// selectBit is the k-th position, from 0, that is marked or that is not. There
-// must be so many.
+// selectBit returns the k-th (from 0) marked or unmarked position, which must exist.
 func (l *list) selectBit(k int64, marked bool) (pos int64, err error) {
 	if !marked && l.head.marked == 0 {
 		return k, nil
@@ -152,11 +148,10 @@ func (l *list) selectBit(k int64, marked bool) (pos int64, err error) {
 	return pos, nil
 }
 
-// neighbourBlocks is how far a neighbour is looked for before a search is cheaper.
+// neighbourBlocks is the distance beyond which a search beats a linear scan.
 const neighbourBlocks = 4
 
-// neighbour is the next position behind pos (by 1) or before it (by -1) that is
-// marked or not, when it is near.
+// neighbour scans from pos in direction by (±1) for a nearby marked or unmarked position.
 func (l *list) neighbour(pos, by int64, marked bool) (int64, bool, error) {
 	for range neighbourBlocks * blockPositions {
 		if pos += by; pos < 0 || pos >= l.head.n {
@@ -172,12 +167,11 @@ func (l *list) neighbour(pos, by int64, marked bool) (int64, bool, error) {
 	return 0, false, nil
 }
 
-// search finds it from the counts.
+// search implements selectBit by descending the levels.
 //
-// ones counts the marks before what is looked at, so of the positions before p
-// there are p-ones unmarked: the unmarked position we look for is k+ones, as soon
-// as no further mark lies before it. That is so when a level has no key for the
-// stretch in which k+ones lies.
+// ones counts the marks before the current range. The k-th unmarked position is k+ones once no
+// further mark precedes it, which is the case when a level has no key for the range containing
+// k+ones.
 func (l *list) search(k int64, marked bool) (int64, error) {
 	ones, from, until := int64(0), int64(0), l.head.n
 	for _, v := range levels {
@@ -190,7 +184,7 @@ func (l *list) search(k int64, marked bool) (int64, error) {
 			start := n << v.shift
 			switch {
 			case !marked && k+ones < start:
-				return false, nil // before this stretch, where nothing is marked
+				return false, nil // in the unmarked gap before this range
 			case marked && k < ones+c, !marked && k+ones < start+1<<v.shift-c:
 				in = n
 				return false, nil
@@ -221,7 +215,7 @@ func (l *list) search(k int64, marked bool) (int64, error) {
 	return 0, errFormat
 }
 
-// find is the k-th bit that is set, or that is not; -1 when there are fewer.
+// find returns the k-th set or clear bit, or -1.
 func (b *block) find(k int64, set bool) int64 {
 	for i, w := range b.words {
 		if !set {

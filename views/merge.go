@@ -1,6 +1,6 @@
 package views
 
-// sequence is sorted and has access by rank.
+// sequence is a sorted sequence with access by rank.
 type sequence interface {
 	length() int64
 	at(k int64) (item, error)
@@ -12,11 +12,11 @@ type merge struct {
 	best    *column // of the last peek
 }
 
-// column is a sequence in the direction of reading, and what of it is left.
+// column is the unread part of a sequence.
 type column struct {
 	s          sequence
 	descending bool
-	lo, hi     int64 // of the ranks in the direction of reading
+	lo, hi     int64 // ranks in read order
 	next       item  // at lo, when loaded
 	loaded     bool
 }
@@ -45,7 +45,7 @@ func (c *column) before(a, b *item) bool {
 	return a.compare(b) < 0
 }
 
-// left is how many entries are to come.
+// left returns the number of unread entries.
 func (m *merge) left() (n int64) {
 	for i := range m.columns {
 		n += m.columns[i].hi - m.columns[i].lo
@@ -53,12 +53,10 @@ func (m *merge) left() (n int64) {
 	return n
 }
 
-// skip passes over the first n entries without reading them: selection in sorted
-// columns, after Frederickson and Johnson (1982) in its simplest form. It looks at
-// the middle of every column. If the first n may all lie before the latest middle,
-// the back half of that column is not among them; else the front half of the
-// column with the earliest middle is. Each look halves one column, so S columns of
-// N entries take about S·log N reads.
+// skip advances n entries by selection in sorted columns (Frederickson and Johnson 1982,
+// simplified). If the first n can all precede the latest midpoint, that column's back half is
+// excluded; otherwise the front half of the column with the earliest midpoint is skipped. S columns
+// of N entries take about S·log N reads.
 func (m *merge) skip(n int64) error {
 	if n >= m.left() {
 		m.columns = nil
@@ -95,7 +93,7 @@ func (m *merge) skip(n int64) error {
 	return nil
 }
 
-// search is a column's part [lo, hi) in which the border still lies.
+// search is the range [lo, hi) of a column that contains the split point.
 type search struct {
 	*column
 	lo, hi int64
@@ -130,8 +128,7 @@ func middles(parts []search) (early, late *search, halves int64, err error) {
 	return early, late, halves, nil
 }
 
-// peek returns the next entry, which stays next until advance. It is good until
-// then.
+// peek returns the next entry, which is valid until advance.
 func (m *merge) peek() (it *item, ok bool, err error) {
 	m.best = nil
 	for i := range m.columns {
@@ -155,7 +152,7 @@ func (m *merge) peek() (it *item, ok bool, err error) {
 	return &m.best.next, true, nil
 }
 
-// advance passes over what peek returned.
+// advance consumes the entry returned by peek.
 func (m *merge) advance() {
 	m.best.lo++
 	m.best.loaded = false

@@ -8,8 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// collector reads what the followers know when it is asked: following costs
-// nothing for being measured. The only label is the shard's number.
+// collector computes metrics at scrape time, adding no cost to projection.
 type collector struct {
 	v                                     *Views
 	lagRecords, lagSeconds, seq, bytes, n *prometheus.Desc

@@ -11,22 +11,21 @@ import (
 )
 
 const (
-	// orderExactMax is how many entries a list of orders counts exactly: for each of them
-	// it looks what else there is of the order.
+	// orderExactMax bounds exact counting in order lists, which takes a lookup per entry.
 	orderExactMax = 1000
 	// orderRecordsMax bounds the redemptions of one order that are read.
 	orderRecordsMax = 100
 )
 
-// OrderRecords are what the journals have of one order.
+// OrderRecords references the journal records of one order.
 type OrderRecords struct {
-	Sale        Ref // the newest record of what the shop says of it; zero for none
+	Sale        Ref // latest sale record; zero for none
 	Redemptions []Ref
-	Earned      []Ref // what it did to loyalty cards, in order
+	Earned      []Ref // loyalty card changes, in order
 }
 
-// Order finds the records of an order by its name (shard.Record.OrderName). A redemption that is
-// the beginning of an order without a number is not among them.
+// Order finds an order's records by name (shard.Record.OrderName). It omits the redemption that
+// created an order without a source ID.
 func (v *Views) Order(project uint32, name []byte) (o OrderRecords, err error) {
 	err = v.read(func(sn *snapshot) error {
 		s := orderScope(project, name)
@@ -45,13 +44,13 @@ func (v *Views) Order(project uint32, name []byte) (o OrderRecords, err error) {
 	return o, err
 }
 
-// HasRedemptions reports whether something was redeemed on an order, as far as the view covers the journals. Of most
-// orders that is nothing, which is known from memory: the first redemption on an order costs no more for asking.
+// HasRedemptions reports whether an order has redemptions as of the watermark. The common negative
+// result comes from memory.
 func (v *Views) HasRedemptions(project uint32, name []byte) (bool, error) {
 	return v.hasOnOrder(project, name, classesOf[Redemptions])
 }
 
-// HasOrder is HasRedemptions for an order that something was redeemed on, or that the shop has written down.
+// HasOrder is like HasRedemptions but also considers sale records.
 func (v *Views) HasOrder(project uint32, name []byte) (bool, error) {
 	return v.hasOnOrder(project, name, classesOf[Orders])
 }
@@ -93,7 +92,8 @@ func (v *Views) has(key []byte) (bool, error) {
 	return true, closer.Close()
 }
 
-// OrderChanges finds what the shop has said of an order, the oldest first. False: there is more of it.
+// OrderChanges returns an order's sale records, oldest first. all is false if the list may be
+// truncated.
 func (v *Views) OrderChanges(project uint32, name []byte) (refs []Ref, all bool, err error) {
 	err = v.read(func(sn *snapshot) error {
 		refs, err = sn.recordsOfOrder(orderScope(project, name), []class{classSales})
@@ -118,8 +118,8 @@ func (sn *snapshot) recordsOfOrder(s scope, classes []class) (refs []Ref, err er
 	return refs, nil
 }
 
-// newestOfOrder has refs, which begin with the first redemption of an order, go on with the newest ones: an order that was
-// changed very often has redeemed anew each time, and what stands is the last of that.
+// newestOfOrder replaces all but the first of refs with the order's newest redemptions. Each order
+// update redeems again, so those are the active ones.
 func (sn *snapshot) newestOfOrder(s scope, refs []Ref) error {
 	plan := listPlan{classes: classesOf[Redemptions]}
 	streams, _, err := plan.ofScope(sn, s)
@@ -138,7 +138,7 @@ func (sn *snapshot) newestOfOrder(s scope, refs []Ref) error {
 	return nil
 }
 
-// newestSale is what the shop said last of an order.
+// newestSale returns an order's latest sale record.
 func (sn *snapshot) newestSale(s scope) (Ref, error) {
 	plan := listPlan{classes: []class{classSales}}
 	streams, _, err := plan.ofScope(sn, s)
@@ -152,8 +152,8 @@ func (sn *snapshot) newestSale(s scope) (Ref, error) {
 	return Ref{it.shard, it.seq}, nil
 }
 
-// keepOrders lets each order through once, where it began. An order is what a redemption was
-// made on, and what the shop wrote down; both may be the same.
+// keepOrders returns a filter that accepts only each order's first record, whether redemption or
+// sale.
 func (p *listPlan) keepOrders(sn *snapshot) func(*item) (bool, error) {
 	var rec shard.Record
 	return func(it *item) (bool, error) {
@@ -176,12 +176,12 @@ func (p *listPlan) keepOrders(sn *snapshot) func(*item) (bool, error) {
 	}
 }
 
-// isOnOrder reports a record that speaks of an order.
+// isOnOrder reports whether rec refers to an order.
 func isOnOrder(rec *shard.Record) bool {
 	return rec.Kind != shard.KindRedeem || hasOrder(rec) || shard.HasField(rec.Details, shard.TagOrderStatus)
 }
 
-// asItIs replaces a record by the one that says how its order is.
+// asItIs replaces rec with the record of its order's current state.
 func (sn *snapshot) asItIs(shardAt int, rec *shard.Record) error {
 	newest, err := sn.newestSale(orderScope(rec.Project, rec.OrderName()))
 	switch {
@@ -224,7 +224,7 @@ func (p *listPlan) begins(sn *snapshot, it *item, rec *shard.Record) (bool, erro
 	for range orderRecordsMax {
 		first, ok, err := m.peek()
 		if err != nil || !ok {
-			return true, err // an order without a number: nothing else is of it
+			return true, err // an order without a source ID has no other records
 		}
 		if first.shard == it.shard && first.seq == it.seq {
 			return true, nil

@@ -7,37 +7,38 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// What a card held at an instant stands in the last record of its ledger before that. So nothing is stored for it, and
-// the cards of an instant sum up to its Liability (V7).
+// A card's historical balance is read from its last earlier ledger record, so it needs no storage
+// and the balances sum to the Liability (V7).
 
-// OwedQuery asks for the gift cards that had money at an instant, the newest first. The views have to be complete up to it.
+// OwedQuery selects the gift cards with a balance at Until, newest first. The views must be
+// complete up to that time.
 type OwedQuery struct {
 	Project  uint32
 	Campaign uint32 // 0: the whole project
-	Until    int64  // unix milliseconds; nothing of it is in the answer
+	Until    int64  // Unix milliseconds, exclusive
 	After    OwedPosition
-	Limit    int // of cards that are looked at closely, from 1
+	Limit    int // maximum candidates; at least 1
 }
 
-// OwedPosition is where an answer ended. Positions of codes never move (V3). The zero value is the beginning.
+// OwedPosition is a stable cursor (V3). The zero value is the beginning.
 type OwedPosition struct {
 	Shard int
-	Below int64 // what is left of the shard's codes; 0 is all of them
+	Below int64 // codes remaining in the shard; 0 means all
 }
 
-// OwedCard is a card, and what it held.
+// OwedCard is a card with its historical balance.
 type OwedCard struct {
-	// Look shows it as it is now, which may be deleted.
+	// Look is the card's current state, which may be deleted.
 	shard.Look
 	Shard int
 	Owed  int64
 }
 
-// owedScanMax bounds the codes that one question passes over: some milliseconds.
+// owedScanMax bounds the codes scanned per query to a few milliseconds.
 const owedScanMax = 20_000
 
-// CardsBefore returns cards that may have had money at the instant: OwedOn says how much. They may be fewer than the limit
-// though there are more.
+// CardsBefore returns cards that may have had a balance at q.Until; OwedOn computes it. A short
+// page does not imply the end.
 func (v *Views) CardsBefore(q OwedQuery) (cards []*OwedCard, next OwedPosition, more bool, err error) {
 	if q.Limit < 1 || q.After.Shard < 0 || q.After.Shard >= len(v.followers) || q.After.Below < 0 {
 		return nil, next, false, fmt.Errorf("%w: %d cards after %v", ErrQuery, q.Limit, q.After)
@@ -53,7 +54,7 @@ func (v *Views) CardsBefore(q OwedQuery) (cards []*OwedCard, next OwedPosition, 
 	return cards, next, next.Shard < len(v.followers), err
 }
 
-// owedWalk goes back through the codes of one shard, also through those that were deleted.
+// owedWalk scans a shard's codes backward, including deleted ones.
 type owedWalk struct {
 	sn    *snapshot
 	q     *OwedQuery
@@ -86,7 +87,7 @@ func (w *owedWalk) walk() (left int64, err error) {
 		left--
 		slot, ordinal, ok := src.Place(uint32(r.first + uint64(left-r.start)))
 		if !ok {
-			return 0, ErrNotReady // the shard is being replaced under us
+			return 0, ErrNotReady // the shard is being replaced
 		}
 		src.Look(&shard.Query{Project: w.q.Project, ByPlace: true, Slot: slot, Ordinal: ordinal}, &card.Look)
 		switch owes, err := w.campaignOwes(card.View.Campaign); {
@@ -102,7 +103,7 @@ func (w *owedWalk) walk() (left int64, err error) {
 	return left, nil
 }
 
-// campaignOwes reports whether there was money on the cards of a campaign. There is none after its end, whatever they hold.
+// campaignOwes reports whether a campaign had any liability. A deleted campaign has none.
 func (w *owedWalk) campaignOwes(campaign uint32) (bool, error) {
 	owes, known := w.owes[campaign]
 	if known || campaign == 0 {
@@ -124,8 +125,8 @@ func (w *owedWalk) campaignOwes(campaign uint32) (bool, error) {
 	return owes, nil
 }
 
-// OwedOn fills in what cards held at an instant. The views have to have all that had happened to them when CardsBefore
-// returned: a card of an import that has no record of its own holds what it came with.
+// OwedOn sets each card's balance at until. The views must cover all changes made before
+// CardsBefore returned, since an imported card without records is assumed unchanged.
 func (v *Views) OwedOn(cards []*OwedCard, until int64) error {
 	return v.read(func(sn *snapshot) (err error) {
 		for _, c := range cards {
@@ -138,7 +139,7 @@ func (v *Views) OwedOn(cards []*OwedCard, until int64) error {
 }
 
 func (sn *snapshot) owedOn(c *OwedCard, until int64) (int64, error) {
-	if c.View.Version == 1 { // nothing has ever changed it
+	if c.View.Version == 1 { // never modified
 		return c.View.Balance, nil
 	}
 	s := codeScope(c.View.Project, Place{c.View.Slot, c.View.Ordinal})
@@ -164,7 +165,8 @@ func (sn *snapshot) owedOn(c *OwedCard, until int64) (int64, error) {
 	return rec.Balance - rec.Gift, err
 }
 
-// entriesAround returns the sequences of the last entry of a ledger before an instant, and of the first from then on; 0 for none.
+// entriesAround returns the sequences of the last ledger entry before until and the first at or
+// after it; 0 for none.
 func (sn *snapshot) entriesAround(shardAt int, s scope, until int64) (last, next uint64, err error) {
 	for _, c := range [...]class{classLedger, classGiftSpend, classGiftBack} {
 		l, err := sn.list(shardAt, s, c)
@@ -189,7 +191,7 @@ func (sn *snapshot) entriesAround(shardAt int, s scope, until int64) (last, next
 	return last, next, nil
 }
 
-// deletedBefore reports whether a code was deleted by itself before an instant.
+// deletedBefore reports whether a code was individually deleted before until.
 func (sn *snapshot) deletedBefore(shardAt int, s scope, until int64) (bool, error) {
 	l, err := sn.list(shardAt, s, classOther)
 	if err != nil {

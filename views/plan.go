@@ -7,16 +7,15 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// listPlan says how a question is answered: by which classes, and of which of the
-// scopes that the filters name.
+// listPlan holds the classes and candidate scopes for a query.
 type listPlan struct {
 	q       *ListQuery
 	classes []class
 	sel     selection
-	scopes  []scope // each holds every entry that the filters let through
+	scopes  []scope // each contains every match
 }
 
-// classesOf are the lists whose union is a kind.
+// classesOf maps each list kind to its classes.
 var classesOf = [...][]class{
 	Redemptions:             {classSpend, classGiftSpend},
 	Rollbacks:               {classBack, classGiftBack},
@@ -78,7 +77,7 @@ func (p *listPlan) addScopes() {
 	}
 }
 
-// check refuses filters that a kind has no lists for.
+// check rejects filters that the kind does not support.
 func (p *listPlan) check() error {
 	q := p.q
 	if q.Name != "" && q.Kind != Publications || q.Order != "" && q.Kind == Publications {
@@ -108,8 +107,8 @@ func (p *listPlan) check() error {
 	return nil
 }
 
-// streams opens the lists of the scope that has the fewest entries. keep looks at
-// the other filters, and is nil when there are none.
+// streams opens the lists of the smallest scope. keep applies the remaining filters and is nil if
+// there are none.
 func (p *listPlan) streams(sn *snapshot) (streams []*stream, keep func(*item) (bool, error), err error) {
 	fewest := int64(-1)
 	for _, s := range p.scopes {
@@ -153,9 +152,8 @@ func (p *listPlan) ofScope(sn *snapshot, s scope) (streams []*stream, n int64, e
 	return streams, n, nil
 }
 
-// importOf is the record that issued the code together with others, and that is
-// in no list of its own codes. It is in the ledger of a gift card, whose first balance
-// it was.
+// importOf returns the bulk record that issued the code. It is absent from the code's lists but
+// supplies a gift card's opening balance.
 func (p *listPlan) importOf(sn *snapshot) (streams []*stream, err error) {
 	for i, f := range sn.v.followers {
 		var look shard.Look
@@ -174,7 +172,7 @@ func (p *listPlan) importOf(sn *snapshot) (streams []*stream, err error) {
 	return streams, nil
 }
 
-// keep asks the record itself, or for a rollback its redemption.
+// keep returns a filter that tests the record or, for a rollback, its redemption.
 func (p *listPlan) keep(sn *snapshot) func(*item) (bool, error) {
 	q := p.q
 	var rec, red shard.Record

@@ -5,30 +5,28 @@ import (
 	"encoding/binary"
 )
 
-// Position is a place in the order of a list: where a page ended. It stays good
-// whatever is inserted or leaves meanwhile (V3), for the question it came from, in
-// both directions. Positions compare with == and, in the order of the list from
-// the oldest on, with Compare. The zero Position is none.
+// Position is a list cursor. It stays valid for its query in both directions despite insertions and
+// removals (V3). Positions are comparable, and Compare orders them oldest first. The zero value
+// means none.
 type Position [positionBytes]byte
 
-// A position is the instant u64, the shard u16 and a tie u64: of records the
-// sequence, of codes the position in the list, from 1. All are big-endian, so that
-// bytes compare as entries do.
+// Layout: timestamp u64, shard u16, tiebreaker u64 (record sequence, or 1-based list position for
+// codes). Big-endian, so byte order is list order.
 const positionBytes = 18
 
-// IsZero reports that p is no position.
+// IsZero reports whether p is the zero Position.
 func (p Position) IsZero() bool { return p == Position{} }
 
 // Compare is negative when p comes before q.
 func (p Position) Compare(q Position) int { return bytes.Compare(p[:], q[:]) }
 
-// ParsePosition reads the bytes of a Position. Any 18 bytes are one: who hands
-// them to strangers signs them.
+// ParsePosition accepts any 18 bytes. Sign positions before giving them to untrusted clients.
 func ParsePosition(b []byte) (p Position, ok bool) {
 	return p, copy(p[:], b) == positionBytes && len(b) == positionBytes
 }
 
-// Renumbered is the position of a record after the logs were joined; seqOf gives its sequence in the one journal.
+// Renumbered translates a record's position after logs were merged. seqOf returns its sequence in
+// the merged journal.
 func (p Position) Renumbered(seqOf func(shard int, seq uint64) uint64) Position {
 	if p.IsZero() {
 		return p

@@ -38,10 +38,10 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindMessage:
 		return true, p.cardSold(rec)
 	}
-	return true, nil // a kind that no list shows
+	return true, nil // not indexed
 }
 
-// Place is where a code lives.
+// Place is a code's location in its shard.
 type Place struct {
 	Slot    uint16
 	Ordinal uint32
@@ -51,7 +51,7 @@ func placeOf(rec *shard.Record) Place { return Place{rec.ID.Slot, rec.Ordinal} }
 
 func entryOf(rec *shard.Record) run { return run{count: 1, seq: rec.Seq, stamp: rec.Stamp} }
 
-// scopesOf appends where a redemption appears.
+// scopesOf appends the scopes that list a redemption.
 func scopesOf(scopes []scope, rec *shard.Record) []scope {
 	scopes = append(scopes, projectScope(rec.Project), codeScope(rec.Project, placeOf(rec)))
 	if rec.Campaign != 0 {
@@ -69,7 +69,7 @@ func scopesOf(scopes []scope, rec *shard.Record) []scope {
 	return formerScopes(scopes, rec)
 }
 
-// formerScopes appends the lists by which a record is found that had other ids before a restore.
+// formerScopes appends the scopes of a record's pre-restore IDs.
 func formerScopes(scopes []scope, rec *shard.Record) []scope {
 	ids, n := rec.Former()
 	for _, id := range ids[:n] {
@@ -78,8 +78,8 @@ func formerScopes(scopes []scope, rec *shard.Record) []scope {
 	return scopes
 }
 
-// countScopes appends where a redemption is counted: standalone codes are a
-// campaign of their own, 0.
+// countScopes appends the scopes that count a redemption: project, campaign (0 if standalone) and
+// customer.
 func countScopes(scopes []scope, rec *shard.Record) []scope {
 	scopes = append(scopes, projectScope(rec.Project), campaignScope(rec.Project, rec.Campaign))
 	if rec.Customer != (coupon.ID{}) {
@@ -89,21 +89,21 @@ func countScopes(scopes []scope, rec *shard.Record) []scope {
 }
 
 func spendClass(rec *shard.Record) class {
-	if rec.Flags&shard.RecordIsGift != 0 && !rec.IsPast() { // else no card has lost anything by it
+	if rec.Flags&shard.RecordIsGift != 0 && !rec.IsPast() { // a card was debited
 		return classGiftSpend
 	}
 	return classSpend
 }
 
 func backClass(back, red *shard.Record) class {
-	if red.Flags&shard.RecordIsGift != 0 && (!red.IsPast() || back.Gift != 0) { // else no card has got anything by it
+	if red.Flags&shard.RecordIsGift != 0 && (!red.IsPast() || back.Gift != 0) { // a card was credited
 		return classGiftBack
 	}
 	return classBack
 }
 
-// withoutMoney is what the sums of a customer have of a redemption from before the shop moved here, or of its rollback:
-// nothing was taken here.
+// withoutMoney returns a copy of a historical redemption or rollback with its discount and gift
+// amounts zeroed.
 func withoutMoney(rec *shard.Record) *shard.Record {
 	own := *rec
 	own.Gift, own.Applied, own.Discount = 0, 0, 0
@@ -142,7 +142,7 @@ func (p *projector) redeem(rec *shard.Record) error {
 			again = forCustomer
 		}
 		if past && i < 2 {
-			continue // it counts for its customer alone
+			continue // counts only for the customer
 		} else if past {
 			of = withoutMoney(rec)
 		}
@@ -173,8 +173,8 @@ func (p *projector) redeem(rec *shard.Record) error {
 	return p.cardMoved(rec)
 }
 
-// countedBefore is 1 where a redemption has the place of one that was counted before its order changed. One of the past was
-// for its customer alone.
+// countedBefore returns 1 for the scopes that already counted the redemption that rec replaces.
+// Historical ones count only for the customer.
 func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64, err error) {
 	from := rec.GoesOnFrom()
 	if from == (coupon.ID{}) {
@@ -190,8 +190,7 @@ func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64,
 	return 1, 1, nil
 }
 
-// rollback appears wherever its redemption does, and marks that when nothing of
-// it is left.
+// rollback adds rec to its redemption's scopes, and marks the redemption once fully rolled back.
 func (p *projector) rollback(rec *shard.Record) error {
 	var red shard.Record
 	if !p.src.Event(rec.Ref, &red) {
@@ -267,7 +266,6 @@ func (p *projector) minute(s scope, stamp int64, f func(*Bucket)) error {
 	return err
 }
 
-// minuteOfCodes changes what a minute of a code's project and campaign counts.
 func (p *projector) minuteOfCodes(rec *shard.Record, f func(*Bucket)) error {
 	if err := p.minute(projectScope(rec.Project), rec.Stamp, f); err != nil {
 		return err
@@ -275,8 +273,7 @@ func (p *projector) minuteOfCodes(rec *shard.Record, f func(*Bucket)) error {
 	return p.minute(campaignScope(rec.Project, rec.Campaign), rec.Stamp, f)
 }
 
-// customer shows a new customer in the project's list, and every change of a customer
-// in the customer's own.
+// customer adds new customers to the project's list and every change to the customer's timeline.
 func (p *projector) customer(rec *shard.Record) error {
 	if rec.Flags&shard.RecordCreated == 0 {
 		for _, id := range shard.MergedInto(nil, rec) {
@@ -294,11 +291,11 @@ func (p *projector) customer(rec *shard.Record) error {
 	return err
 }
 
-// forget takes a customer out of the project's list.
+// forget removes an erased customer from the project's list.
 func (p *projector) forget(rec *shard.Record) error { return p.unlist(rec, rec.Customer) }
 
-// unlist shows in a customer's own list that it was forgotten, or merged into another, and
-// takes it out of the project's.
+// unlist records an erasure or merge in the customer's timeline and removes them from the project's
+// list.
 func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
 	var creation shard.Record
 	if !p.src.Event(id, &creation) {
@@ -311,8 +308,7 @@ func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
 	return err
 }
 
-// happening shows what a customer did, and where a referral code has brought the customer also
-// whom the code and its program have brought.
+// happening adds a custom event to the customer's timeline and, if referred, to the referral lists.
 func (p *projector) happening(rec *shard.Record) error {
 	customer := customerScope(rec.Project, rec.Customer)
 	if _, err := p.append(customer, classOther, entryOf(rec)); err != nil {

@@ -10,12 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// What a record does to the balances of gift cards. What a card holds is owed until
-// the card is deleted, alone or with its campaign. That it is switched off or has
-// expired changes nothing: both can be taken back.
+// A card's balance is a liability until the card or its campaign is deleted. Disabling and expiry
+// are reversible and do not affect it.
 
-// fund is a currency, and where the money on a card came from: each card belongs to one. The
-// number stands in keys. It is the currency's for cards of which nobody said anything.
+// fund packs a card's currency and origin for use in keys. With no origin it equals the currency.
 type fund uint16
 
 // originShift is above every currency.
@@ -28,14 +26,14 @@ func fundOf(currency uint16, origin shard.Origin) fund {
 func (a fund) currency() uint16     { return uint16(a) & (1<<originShift - 1) }
 func (a fund) origin() shard.Origin { return shard.Origin(a >> originShift) }
 
-// fundOf is that of the card of a record, for good.
+// fundOf returns the fund of the record's card, which never changes.
 func (p *projector) fundOf(rec *shard.Record) fund {
 	place := placeOf(rec)
 	p.src.Look(&shard.Query{ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &p.card)
 	return fundOf(rec.Currency, p.card.View.Mask.Origin())
 }
 
-// move adds to what moved the balances of the record's project and campaign.
+// move records a movement for the record's project and campaign.
 func (p *projector) move(rec *shard.Record, of fund, m Moved) error {
 	if m == (Moved{}) {
 		return nil
@@ -59,7 +57,7 @@ func (p *projector) flow(s scope, of fund) (*flow, error) {
 	return p.flows.edit(p.db, p.key)
 }
 
-// cardMoved follows a record about one card, but for its deletion.
+// cardMoved projects a balance change of one card, other than deletion.
 func (p *projector) cardMoved(rec *shard.Record) error {
 	if rec.Flags&shard.RecordIsGift == 0 || rec.Gift == 0 || rec.Kind == shard.KindRedeem && rec.IsPast() {
 		return nil
@@ -79,13 +77,13 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 			return err
 		}
 		if m.Refunded = rec.Gift; gone {
-			m.Deleted = rec.Gift // nobody can spend it
+			m.Deleted = rec.Gift // unspendable
 		}
 	}
 	return p.move(rec, of, m)
 }
 
-// balanceChanged is what a change of a balance has moved, and why.
+// balanceChanged classifies a balance adjustment by cause.
 func balanceChanged(rec *shard.Record) Moved {
 	m := Moved{Added: max(rec.Gift, 0), Removed: max(-rec.Gift, 0)}
 	switch cause, _ := rec.Cause(); cause {
@@ -102,8 +100,8 @@ func balanceChanged(rec *shard.Record) Moved {
 	return m
 }
 
-// cardSold follows the deed by which an order has made a new card. The record of the card, which has the same instant, does not say why
-// it was made.
+// cardSold attributes a new card to a sale. The card's own record has the same timestamp but no
+// cause.
 func (p *projector) cardSold(rec *shard.Record) error {
 	if deed, ok := rec.Deed(); !ok || deed.Event != shard.DeedCardSold || len(deed.Code) > 0 || rec.Ref == (coupon.ID{}) {
 		return nil
@@ -115,9 +113,8 @@ func (p *projector) cardSold(rec *shard.Record) error {
 	return p.move(&made, p.fundOf(&made), Moved{IssuedSold: made.Gift})
 }
 
-// cardsIssued follows a chunk of cards. Where the record does not say what they were
-// issued with, because there was no such field yet, each has what its campaign gives:
-// whatever the import may have given it instead is not known any more.
+// cardsIssued projects an imported chunk of cards. Old records lack the issued amounts, so the
+// campaign's default is assumed.
 func (p *projector) cardsIssued(rec *shard.Record) error {
 	told := false
 	err := shard.EachIssued(rec, func(s shard.Issued) error {
@@ -133,7 +130,7 @@ func (p *projector) cardsIssued(rec *shard.Record) error {
 	return nil
 }
 
-// cardDeleted lets go of what a card holds, and remembers that it is gone.
+// cardDeleted writes off a card's balance and marks it deleted.
 func (p *projector) cardDeleted(rec *shard.Record) error {
 	if rec.Flags&shard.RecordIsGift == 0 {
 		return nil
@@ -146,8 +143,7 @@ func (p *projector) cardDeleted(rec *shard.Record) error {
 	return p.move(rec, p.fundOf(rec), Moved{Deleted: rec.Balance})
 }
 
-// cardsEnded lets go of what the cards of an ended campaign hold. The record is the
-// first of its batch, so the store has all funds (see startsBatch).
+// cardsEnded writes off a deleted campaign's balances. All funds are in the store; see startsBatch.
 func (p *projector) cardsEnded(rec *shard.Record) error {
 	own := campaignScope(rec.Project, rec.Campaign)
 	list, err := funds(p.db, p.shard, own)
@@ -179,7 +175,7 @@ func (p *projector) cardIsGone(rec *shard.Record, of fund) (bool, error) {
 	return err == nil && st.gone, err
 }
 
-// funds lists those in which the balances of a scope ever moved.
+// funds lists the funds with any movement in a scope.
 func funds(r pebble.Reader, shard int, s scope) (list []fund, err error) {
 	front := append(appendShard(nil, keyFlow, shard), s.bytes()...)
 	it, err := r.NewIter(&pebble.IterOptions{LowerBound: front, UpperBound: after(front)})

@@ -8,10 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// create shows a new code. Its shard-wide ordinal is the number of codes before
-// it, since every code is issued by a record.
+// create projects a new code. Every code is issued by a record, so the running count is its
+// shard-wide ordinal.
 func (p *projector) create(rec *shard.Record) error {
-	if shard.HasField(rec.Details, shard.TagTier) { // no list of vouchers has it
+	if shard.HasField(rec.Details, shard.TagTier) { // promotion tiers are not listed
 		return p.issuedUpTo(p.mark.codes + 1)
 	}
 	if err := p.issued(rec, run{count: 1, seq: rec.Seq, stamp: rec.Stamp, first: p.mark.codes}); err != nil {
@@ -35,7 +35,7 @@ func (p *projector) create(rec *shard.Record) error {
 	return p.allocate(rec, rec.Customer)
 }
 
-// imported shows a chunk of codes: one run, however many they are.
+// imported projects a chunk of codes as one run.
 func (p *projector) imported(rec *shard.Record) error {
 	if rec.Uses <= 0 {
 		return nil
@@ -49,8 +49,7 @@ func (p *projector) imported(rec *shard.Record) error {
 	return shard.EachMarked(rec, func(m shard.Marked) error { return p.marked(rec, m) })
 }
 
-// marked shows what one code of a chunk was issued with, as if it had been created
-// alone.
+// marked projects the initial disabled state and holder of one imported code.
 func (p *projector) marked(rec *shard.Record, m shard.Marked) error {
 	slot, ordinal, ok := p.src.Place(rec.Ordinal + m.Offset)
 	if !ok {
@@ -81,7 +80,6 @@ func (p *projector) issued(rec *shard.Record, r run) error {
 	return p.countCodes(rec, func(c *Counts) { c.Issued += r.count })
 }
 
-// countCodes changes what a code's project and campaign count.
 func (p *projector) countCodes(rec *shard.Record, f func(*Counts)) error {
 	if err := p.count(projectScope(rec.Project), f); err != nil {
 		return err
@@ -89,8 +87,8 @@ func (p *projector) countCodes(rec *shard.Record, f func(*Counts)) error {
 	return p.count(campaignScope(rec.Project, rec.Campaign), f)
 }
 
-// ofCode shows a record in the lists of its code, and a ledger's also in those of
-// its campaign and project.
+// ofCode adds a record to its code's list, and a ledger record also to the campaign's and
+// project's.
 func (p *projector) ofCode(rec *shard.Record, c class) error {
 	scopes := []scope{codeScope(rec.Project, placeOf(rec))}
 	if c == classLedger {
@@ -107,7 +105,7 @@ func (p *projector) ofCode(rec *shard.Record, c class) error {
 	return nil
 }
 
-// change is a record about one code that is neither used nor given back.
+// change projects a change to one code other than a redemption or rollback.
 func (p *projector) change(rec *shard.Record) error {
 	c := classOther
 	if rec.Kind == shard.KindBalance || rec.Kind == shard.KindExpire {
@@ -148,8 +146,7 @@ func (p *projector) change(rec *shard.Record) error {
 	}
 }
 
-// update follows the fields that lists or counts depend on. The record says
-// by masks which fields it set and which it cleared.
+// update projects the indexed fields named by the record's set and cleared masks.
 func (p *projector) update(rec *shard.Record) error {
 	masks := shard.DetailOf(rec.Details, shard.TagChanged)
 	if len(masks) != 4 {
@@ -186,7 +183,7 @@ func (p *projector) state(campaign uint32, place Place) (*codeState, error) {
 	return p.states.edit(p.db, p.key)
 }
 
-// toggle switches a code off or on. Switching twice counts once.
+// toggle disables or enables a code. It is idempotent.
 func (p *projector) toggle(rec *shard.Record, off bool) error {
 	st, err := p.state(rec.Campaign, placeOf(rec))
 	if err != nil || st.off == off {
@@ -200,7 +197,7 @@ func (p *projector) toggle(rec *shard.Record, off bool) error {
 	return p.countCodes(rec, func(c *Counts) { c.Disabled += by })
 }
 
-// allocate gives a code to a holder; the zero ID is nobody.
+// allocate assigns a code to holder, unless holder is zero.
 func (p *projector) allocate(rec *shard.Record, holder coupon.ID) error {
 	if holder == (coupon.ID{}) {
 		return nil
@@ -219,7 +216,7 @@ func (p *projector) allocate(rec *shard.Record, holder coupon.ID) error {
 	return p.countCodes(rec, func(c *Counts) { c.Held++ })
 }
 
-// release takes a code from its holder, and reports whether it was disabled.
+// release unassigns a code and reports whether it is disabled.
 func (p *projector) release(project, campaign uint32, place Place) (off bool, err error) {
 	st, err := p.state(campaign, place)
 	if err != nil || st.holder == (coupon.ID{}) {
@@ -262,9 +259,8 @@ func (p *projector) delete(rec *shard.Record) error {
 	return p.countCodes(rec, func(c *Counts) { c.Deleted++ })
 }
 
-// issueOf finds the record that issued a code and the code's place among those that
-// the record issued: at most coupon.ImportChunkCodesMax to look at. Both never
-// change, so the moment of asking does not show (V1).
+// issueOf returns the record that issued a code and the code's offset in it, scanning at most
+// coupon.ImportChunkCodesMax. Both are immutable (V1).
 func (p *projector) issueOf(rec *shard.Record) (seq uint64, offset int64, err error) {
 	var look shard.Look
 	var issue shard.Record

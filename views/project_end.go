@@ -8,13 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// endStep bounds how many codes with a state of their own one batch lets go when their
-// campaign ends: it may have given millions to customers.
+// endStep bounds the code states cleared per batch. A campaign may have millions.
 const endStep = 2048
 
-// campaign ends a campaign: its codes leave all lists. Codes with a state of
-// their own go first, a bounded number a batch; that they are gone is how the
-// next batch knows where to go on.
+// campaign removes a deleted campaign's codes from all lists. Code states are cleared first, in
+// bounded batches; the remaining states track the progress.
 func (p *projector) campaign(rec *shard.Record) (whole bool, err error) {
 	if rec.Flags&shard.RecordEnd == 0 {
 		return true, nil
@@ -41,15 +39,12 @@ func (p *projector) campaign(rec *shard.Record) (whole bool, err error) {
 	return true, p.countCodes(rec, func(c *Counts) { c.Deleted += live })
 }
 
-// startsBatch reports that a record has to be the first of its batch: what it reads from
-// the store must be all there.
+// startsBatch reports whether rec reads the store directly and therefore requires a commit first.
 func startsBatch(rec *shard.Record) bool {
 	return rec.Kind == shard.KindCampaign && rec.Flags&shard.RecordEnd != 0
 }
 
-// endStates lets go of what is known of single codes, at most endStep of them.
-// It reads them from the store, where all are: the record is the first of its
-// batch (see startsBatch).
+// endStates clears up to endStep code states. All are in the store; see startsBatch.
 func (p *projector) endStates(rec *shard.Record) (whole bool, err error) {
 	prefix := appendCampaignCodes(nil, p.shard, rec.Campaign)
 	var places []Place
@@ -85,9 +80,8 @@ func (p *projector) endStates(rec *shard.Record) (whole bool, err error) {
 	return whole, nil
 }
 
-// markRuns marks in another list what stands in l: runs of the same records.
-// Where the other list goes on with the next run too, as it does for the chunks
-// of an import, finding it is one step.
+// markRuns marks the runs of l in the code list of s. Consecutive runs, as from an import, need no
+// search.
 func (p *projector) markRuns(l *list, s scope) error {
 	other, err := p.open(s, classCodes)
 	if err != nil {

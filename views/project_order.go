@@ -8,25 +8,23 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Several codes on one order are several redemptions, each with the order's amount. Whoever
-// counts orders has it once: from the first redemption of the order that it counts at all
-// until the last of them is given back. A customer whose payment failed and who ordered again
-// has ordered once.
+// Each redemption in a stack carries the order's amount. A scope counts the order once, from its
+// first redemption until the last is rolled back, so reordering after a failed payment counts as
+// one order.
 
 // hasOrder reports whether a redemption was made on an order.
 func hasOrder(rec *shard.Record) bool {
 	return rec.Order != 0 || len(shard.DetailOf(rec.Details, shard.TagOrderSource)) > 0
 }
 
-// without is rec for a sum that has the order from another code.
+// without returns a copy of rec for sums that already include its order.
 func without(rec *shard.Record) *shard.Record {
 	short := *rec
 	short.Order, short.Details = 0, nil
 	return &short
 }
 
-// siblings calls visit for the redemptions of the order that a redemption is a part of, in
-// their order, until it returns false.
+// siblings visits the redemptions of red's stack in order, until visit returns false.
 func (p *projector) siblings(red *shard.Record, visit func(i int, other *shard.Record) bool) error {
 	var order, other shard.Record
 	if !p.src.Event(red.Ref, &order) {
@@ -43,8 +41,8 @@ func (p *projector) siblings(red *shard.Record, visit func(i int, other *shard.R
 	return nil
 }
 
-// orderCounted reports whether the redemption's order is in the sums already, by an
-// earlier code: in those of the project and the customer, and in those of the campaign.
+// orderCounted reports whether an earlier code already counted the order for the project and
+// customer (all) and for the campaign.
 func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err error) {
 	if rec.Flags&shard.RecordChild == 0 {
 		return false, false, nil
@@ -59,8 +57,8 @@ func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err err
 	return all, campaign, err
 }
 
-// returned has a bit for each redemption of an order that was wholly given back, in the
-// order of shard.Children. It is there while some were and others were not.
+// returned has a bit per fully rolled back redemption, in shard.Children order. It is stored only
+// while others remain active.
 type returned uint64
 
 func (r *returned) appendTo(dst []byte) []byte {
@@ -76,8 +74,8 @@ func (r *returned) decode(b []byte) error {
 	return end(&in)
 }
 
-// orderOver notes that a redemption was wholly given back, and reports whether nothing of
-// its order is left: in the sums of the project and the customer, and in those of the campaign.
+// orderOver records a full rollback and reports whether the order has no active redemptions at all,
+// and none in the campaign.
 func (p *projector) orderOver(red *shard.Record) (all, campaign bool, err error) {
 	if red.Flags&shard.RecordChild == 0 {
 		return true, true, nil

@@ -6,12 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// publicationScope names the list of the publications that a caller gave one name.
+// publicationScope identifies the publications with a source ID.
 func publicationScope(project uint32, source []byte) scope {
 	return orderScope(project, append([]byte("\x00publication\x00"), source...))
 }
 
-// publish shows a publication in the lists of its codes, and the codes in that of their holder.
+// publish lists a publication and assigns its codes to the holder.
 func (p *projector) publish(rec *shard.Record) error {
 	p.scopes = append(p.scopes[:0], projectScope(rec.Project), customerScope(rec.Project, rec.Customer))
 	if rec.Campaign != 0 {
@@ -33,7 +33,7 @@ func (p *projector) publish(rec *shard.Record) error {
 		return err
 	}
 	if rec.Flags&shard.RecordShared != 0 {
-		return nil // it is nobody's
+		return nil // shared codes have no holder
 	}
 	for _, code := range codes {
 		one := *rec
@@ -48,7 +48,7 @@ func (p *projector) publish(rec *shard.Record) error {
 	return nil
 }
 
-// isAbout reports a record of a code, or of several and that one among them.
+// isAbout reports whether rec involves code.
 func isAbout(rec *shard.Record, code Place) bool {
 	switch rec.Kind {
 	case shard.KindPublish:

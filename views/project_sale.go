@@ -8,15 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// An order that the shop writes down (KindSale) counts for its customer as its newest record
-// says, from when it is paid or cancelled. From then on what was redeemed on it does not count as
-// an order beside it, whichever came first: so each is in a customer's sums once. Sums of a project
-// and its campaigns are of what was redeemed, and have nothing of sales.
+// Once paid or canceled, an order counts for its customer according to its latest KindSale record,
+// and its redemptions stop counting as orders, whichever came first. Project and campaign sums
+// cover redemptions only.
 //
-// Somebody else may have redeemed on it, who is no new customer by that: classElsewhere has such
-// orders. Whether two customers are one person may show later, so that is asked when the list is read.
+// Another customer who redeemed on the order is no longer new; classElsewhere tracks this.
+// Customers can merge later, so identity is checked on read.
 
-// sale projects an order as it is from its record on.
+// sale projects a new state of an order.
 func (p *projector) sale(rec *shard.Record) error {
 	order, before := orderScope(rec.Project, rec.OrderName()), rec.Before()
 	known, err := p.lengthOf(order, classSales)
@@ -59,7 +58,8 @@ func (p *projector) sale(rec *shard.Record) error {
 	return p.countSale(rec.Project, rec.Counted(), foreign(rec), 1)
 }
 
-// saleOfCustomer shows the order to its customer. isNew: it was nobody's until now.
+// saleOfCustomer adds a sale to its customer's lists. isNew means that the order had no customer
+// before.
 func (p *projector) saleOfCustomer(rec *shard.Record, isNew bool) error {
 	who := customerScope(rec.Project, rec.Customer)
 	if _, err := p.append(who, classOther, entryOf(rec)); err != nil || !isNew {
@@ -69,7 +69,7 @@ func (p *projector) saleOfCustomer(rec *shard.Record, isNew bool) error {
 	return err
 }
 
-// countSale adds what a sale counts for its customer, or takes it away. isForeign is as foreign says of its record.
+// countSale adds or subtracts a sale in its customer's sums. isForeign is 0 or 1.
 func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign int64) error {
 	if c.Customer == (coupon.ID{}) || c.Orders == 0 {
 		return nil
@@ -81,7 +81,7 @@ func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign i
 	})
 }
 
-// takeOver takes what was redeemed on an order out of the customers' sums of orders.
+// takeOver stops counting a settled order's redemptions as orders in customer sums.
 func (p *projector) takeOver(sale *shard.Record, order scope) error {
 	var rec shard.Record
 	begun := []coupon.ID{}
@@ -125,8 +125,8 @@ func (p *projector) takeOver(sale *shard.Record, order scope) error {
 	return nil
 }
 
-// uncount takes the order of a redemption, or of several codes at once, out of the sums of its
-// customer, whom it returns.
+// uncount subtracts the order of a redemption or stack from its customer's sums and returns the
+// customer.
 func (p *projector) uncount(id coupon.ID) (who coupon.ID, err error) {
 	var first, rec shard.Record
 	if !p.src.Event(id, &first) {
@@ -175,14 +175,14 @@ func (p *projector) isMarked(s scope, c class, seq uint64) (bool, error) {
 	return err == nil && b.has(r.start&(blockPositions-1)), err
 }
 
-// isTakenOver reports whether the order of a redemption counts as the shop says, and not by itself,
-// and whose it is.
+// isTakenOver reports whether a redemption's order is counted from its sale record, and returns the
+// order's customer.
 func (p *projector) isTakenOver(red *shard.Record) (taken bool, by coupon.ID, err error) {
 	if red.Customer == (coupon.ID{}) {
 		return false, by, nil
 	}
 	if n, err := p.lengthOf(projectScope(red.Project), classSales); n == 0 || err != nil {
-		return false, by, err // as in most projects
+		return false, by, err
 	}
 	order := orderScope(red.Project, red.OrderName())
 	if n, err := p.lengthOf(order, classSales); n == 0 || err != nil {
@@ -195,7 +195,7 @@ func (p *projector) isTakenOver(red *shard.Record) (taken bool, by coupon.ID, er
 	return sale.Counted().Settled, sale.Customer, nil
 }
 
-// newestSale reads the newest record of an order that the shop has written down.
+// newestSale reads an order's latest sale record.
 func (p *projector) newestSale(order scope, sale *shard.Record) error {
 	l, err := p.open(order, classSales)
 	if err != nil {

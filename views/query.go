@@ -10,26 +10,25 @@ const (
 	// pageMax bounds a page; pageDefault is what a zero Limit means.
 	pageMax     = 1000
 	pageDefault = coupon.ListLimitDefault
-	// scanMax bounds the entries that one page reads where no list holds just the
-	// wanted ones: about 10 ms.
+	// scanMax bounds a filtered page's scan to about 10 ms.
 	scanMax = 10_000
 )
 
-// ListKind is what a list shows.
+// ListKind selects the records in a list.
 type ListKind uint8
 
 // Kinds of lists.
 const (
 	Redemptions             ListKind = iota
-	Rollbacks                        // each record, the partial ones too
+	Rollbacks                        // including partial ones
 	RedemptionsAndRollbacks          // as entries of one list
-	Transactions                     // the ledger of gift cards: issued, spent, given back, balance changed
+	Transactions                     // gift card ledger entries
 	Timeline                         // every record of a code, or with Customer of a customer
-	Customers                        // who was not forgotten, in order of creation
+	Customers                        // excluding erased ones, in creation order
 	Publications
-	Orders // each once, where it began: what was redeemed on, and what the shop wrote down
-	// Referred are the events of customers who were brought by the codes of referral programs, and
-	// Referrals these and the redemptions and rollbacks of such codes, as entries of one list.
+	Orders // the first redemption or sale record of each order
+	// Referred lists the events of referred customers. Referrals adds the redemptions and rollbacks
+	// of referral codes.
 	Referred
 	Referrals
 )
@@ -37,15 +36,14 @@ const (
 // Status filters redemptions.
 type Status uint8
 
-// Statuses. A redemption is rolled back when nothing of it is left.
+// Redemption statuses. RolledBack means fully rolled back.
 const (
 	AnyStatus Status = iota
 	Succeeded
 	RolledBack
 )
 
-// ListQuery is a question for journal records. The filters are joined by and; a
-// zero filter filters nothing.
+// ListQuery selects the journal records that match all non-zero filters.
 type ListQuery struct {
 	Kind    ListKind
 	Project uint32 // required
@@ -55,10 +53,10 @@ type ListQuery struct {
 	Customer coupon.ID
 	Order    string // source id of the order
 	Name     string // source id of the publication
-	// Former is an id from before a restore, of what a list brought back. No other filter is beside it.
+	// Former is the pre-restore ID of a reconciled record. It excludes other filters.
 	Former coupon.ID
 	Status Status // of redemptions; other kinds have none
-	// OrderStatus filters orders by what the shop says of them: PAID, …
+	// OrderStatus filters orders by status, such as PAID.
 	OrderStatus string
 
 	// From and Until bound the record's instant, unix milliseconds: [From, Until).
@@ -66,13 +64,12 @@ type ListQuery struct {
 	From, Until int64
 
 	Descending bool // newest first
-	// The page begins behind After, or at the beginning when that is zero, and
-	// Offset entries further.
+	// The page starts Offset entries past After, or past the beginning if After is zero.
 	After  Position
 	Offset int64
 	Limit  int // at most pageMax; 0: ListLimitDefault
 	// WholeInstants extends the page to the end of its last millisecond, by at most
-	// ListSameInstantMax entries: for callers who go on from an instant.
+	// ListSameInstantMax entries, for paging by timestamp.
 	WholeInstants bool
 }
 
@@ -82,22 +79,20 @@ type Ref struct {
 	Seq   uint64
 }
 
-// PageInfo is what every page says of itself.
+// PageInfo holds pagination metadata.
 type PageInfo struct {
-	// Total counts what the filters let through, on all pages.
+	// Total counts the matches on all pages.
 	Total int64
-	// TotalIsEstimate: the filters needed more reading than one page may do.
+	// TotalIsEstimate is set if an exact count would exceed the scan limit.
 	TotalIsEstimate bool
-	// More: go on from Next. A page may have less than Limit entries, or none, and
-	// still more to come, when the filters are too fine for any list.
+	// More reports that the list continues at Next. A filtered page may be short or empty even so.
 	More bool
 	Next Position
-	// AsOf is the replicated time up to which the answer is complete, unix
-	// milliseconds.
+	// AsOf is the replicated time up to which the result is complete, in Unix milliseconds.
 	AsOf int64
 }
 
-// ListPage is an answer.
+// ListPage is a page of record references.
 type ListPage struct {
 	PageInfo
 	Refs []Ref
@@ -105,10 +100,10 @@ type ListPage struct {
 	At []Position
 }
 
-// ErrQuery: the question has no meaning. Not done.
+// ErrQuery is returned for an invalid query.
 var ErrQuery = errors.New("views: invalid query")
 
-// List answers from the narrowest list there is.
+// List returns a page of records, read from the smallest applicable list.
 func (v *Views) List(q ListQuery) (page ListPage, err error) {
 	plan, err := planList(&q)
 	if err != nil {
@@ -139,7 +134,7 @@ func (v *Views) List(q ListQuery) (page ListPage, err error) {
 	return page, nil
 }
 
-// window is the part of the answer that is asked for.
+// window is the requested range of a result.
 type window struct {
 	after         Position
 	offset        int64
@@ -147,11 +142,10 @@ type window struct {
 	from, until   int64
 	descending    bool
 	wholeInstants bool
-	exact         int64 // up to how many entries a filter counts exactly; 0: scanMax
+	exact         int64 // limit for exact filtered totals; 0 means scanMax
 }
 
-// read cuts the streams to the window and reads it. keep, unless nil, is a filter
-// that no list answers.
+// read trims the streams to the window and reads a page. keep is an optional filter.
 func (w *window) read(streams []*stream, keep func(*item) (bool, error)) ([]item, PageInfo, error) {
 	w.limit = clampLimit(w.limit)
 	if w.exact == 0 {
@@ -215,8 +209,7 @@ func (i *PageInfo) setNext(items []item) {
 	}
 }
 
-// full reports that the page needs no further entry: next is not in the last
-// one's millisecond, or the extension has an end too.
+// full reports whether the page ends before next.
 func (w *window) full(items []item, next *item) bool {
 	n := len(items)
 	if n < w.limit {
@@ -225,7 +218,7 @@ func (w *window) full(items []item, next *item) bool {
 	return !w.wholeInstants || items[n-1].stamp != next.stamp || n >= w.limit+coupon.ListSameInstantMax
 }
 
-// take reads a page from where the merge stands. The merge keeps what follows.
+// take reads a page from the merge's current position.
 func (w *window) take(m *merge) (items []item, err error) {
 	for {
 		it, ok, err := m.peek()
@@ -237,7 +230,7 @@ func (w *window) take(m *merge) (items []item, err error) {
 	}
 }
 
-// readAll filters everything: few enough to count exactly.
+// readAll filters all entries, producing an exact total.
 func (w *window) readAll(streams []*stream, keep func(*item) (bool, error)) (items []item, info PageInfo, err error) {
 	m := newMerge(streams, w.descending)
 	after, skipped := w.after.item(), int64(0)
@@ -278,8 +271,7 @@ func (w *window) behind(it, after *item) bool {
 	return c > 0 && !w.descending || c < 0 && w.descending
 }
 
-// readSome filters until the page is full or scanMax entries were looked at, and
-// concludes from them how many there may be in all.
+// readSome filters until the page is full or scanMax is reached, and extrapolates the total.
 func (w *window) readSome(m *merge, keep func(*item) (bool, error), all int64) (items []item, info PageInfo, err error) {
 	var scanned, kept int64
 	var last item

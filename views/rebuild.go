@@ -5,17 +5,16 @@ import (
 	"time"
 )
 
-// rebuildPause keeps a disk that returns damage again and again from being
-// written full of views.
+// rebuildPause rate limits rebuilds on a failing disk.
 const rebuildPause = 5 * time.Second
 
-// damage is a reason why a store cannot be used any more.
+// damage reports an unusable store.
 type damage struct {
-	generation int // of the store that it was found in
+	generation int // of the affected store
 	err        error
 }
 
-// damaged reports it. It never blocks: one report is enough.
+// damaged requests a rebuild without blocking.
 func (v *Views) damaged(generation int, err error) {
 	select {
 	case v.damage <- damage{generation, err}:
@@ -23,8 +22,7 @@ func (v *Views) damaged(generation int, err error) {
 	}
 }
 
-// keep replaces a damaged store by an empty one, from which the followers begin
-// again (V6).
+// keep replaces damaged stores with empty ones for the followers to refill (V6).
 func (v *Views) keep() {
 	defer v.work.Done()
 	for {
@@ -44,7 +42,7 @@ func (v *Views) keep() {
 	}
 }
 
-// rebuild reports false for damage of a store that is gone already.
+// rebuild returns false if the damaged store was already replaced.
 func (v *Views) rebuild(d damage) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()

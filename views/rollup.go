@@ -12,32 +12,32 @@ import (
 
 const (
 	minuteMillis = 60_000
-	// rollupBucketsMax bounds an answer: a week by the minute, a year by the hour.
+	// rollupBucketsMax fits a week of minutes or a year of hours.
 	rollupBucketsMax = 10_080
 )
 
-// ErrTooManyBuckets: the question asks for more than rollupBucketsMax sums. Not
-// done; ask for a shorter time or longer steps.
+// ErrTooManyBuckets means that a query exceeds rollupBucketsMax. Use a shorter range or longer
+// steps.
 var ErrTooManyBuckets = errors.New("views: too many steps in one query")
 
-// RollupQuery asks for sums over equal steps of time.
+// RollupQuery selects sums over equal time steps.
 type RollupQuery struct {
 	Project  uint32
 	Campaign uint32 // 0: the whole project
 	// From and Until are unix milliseconds, [From, Until), widened to minutes.
 	From, Until int64
-	Minutes     int // of one step, from 1
+	Minutes     int // step length; at least 1
 }
 
-// Bucket is one step in which something happened.
+// Bucket holds the sums for one time step.
 type Bucket struct {
 	Start       int64 // unix milliseconds
 	Redemptions int64
-	RolledBack  int64 // redemptions, of any age, that were wholly given back in this step
+	RolledBack  int64 // redemptions of any age fully rolled back in this step
 	Order       int64 // minor units, of the redemptions
 	Discount    int64
 	Gift        int64
-	// What was given back in this step, of redemptions of any age; see Counts.
+	// Amounts rolled back in this step, for redemptions of any age; see Counts.
 	OrderBack    int64
 	DiscountBack int64
 	GiftBack     int64
@@ -82,8 +82,8 @@ func (m *Bucket) redeemed(rec *shard.Record) {
 	m.Gift += rec.Money()
 }
 
-// rolledBack counts one rollback as Counts does. By how much an order differs that was changed belongs to the time of the
-// change.
+// rolledBack counts a rollback as Counts does. An order update's difference is booked at the time
+// of the update.
 func (m *Bucket) rolledBack(back, redemption *shard.Record, over bool) {
 	var c Counts
 	c.rolledBack(back, redemption, over)
@@ -99,8 +99,7 @@ func (m *Bucket) rolledBack(back, redemption *shard.Record, over bool) {
 
 func minuteOf(stamp int64) uint32 { return uint32(stamp / minuteMillis) }
 
-// Rollup returns the steps in which something happened, in order of time. asOf
-// is as in ListPage.
+// Rollup returns the non-empty buckets in time order. asOf is as in ListPage.
 func (v *Views) Rollup(q RollupQuery) (buckets []Bucket, asOf int64, err error) {
 	if q.Minutes < 1 || q.From < 0 || q.Until <= q.From {
 		return nil, 0, fmt.Errorf("%w: rollup from %d until %d by %d minutes", ErrQuery, q.From, q.Until, q.Minutes)
@@ -154,8 +153,8 @@ func (sn *snapshot) minutes(shard int, s scope, first, until int64, visit func(s
 	return it.Error()
 }
 
-// Spans sums over spans of time that follow each other: the first from edges[0] until edges[1], and
-// so on. Edges are unix milliseconds at full minutes. Campaign 0 is the whole project.
+// Spans sums over the intervals between consecutive edges, which are minute-aligned Unix
+// milliseconds. Campaign 0 is the whole project.
 func (v *Views) Spans(project, campaign uint32, edges []int64) (spans []Bucket, asOf int64, err error) {
 	if len(edges) < 2 || !slices.IsSorted(edges) || edges[0] < 0 {
 		return nil, 0, fmt.Errorf("%w: spans between %d edges", ErrQuery, len(edges))
@@ -186,8 +185,8 @@ func (v *Views) Spans(project, campaign uint32, edges []int64) (spans []Bucket, 
 	return spans, asOf, err
 }
 
-// ByCampaign sums over one span of time, for the whole project and for each of some campaigns, all in one state. from and until are as the
-// edges of Spans.
+// ByCampaign sums one interval for the project and each given campaign, in one snapshot. from and
+// until are like the edges of Spans.
 func (v *Views) ByCampaign(project uint32, campaigns []uint32, from, until int64) (whole Bucket, each []Bucket, asOf int64, err error) {
 	if from < 0 || until <= from {
 		return whole, nil, 0, fmt.Errorf("%w: sums from %d until %d", ErrQuery, from, until)

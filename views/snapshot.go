@@ -9,20 +9,19 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// snapshot is the view at one moment, for one question. It closes the lists and
-// iterators that it opens.
+// snapshot is a consistent view for one query. It owns the lists and iterators that it opens.
 type snapshot struct {
 	v    *Views
 	s    *pebble.Snapshot
 	asOf int64
-	// behind says that records were left out, which were there when it was taken.
+	// behind is set if the snapshot lags a journal.
 	behind bool
 	lists  []*list
 	iters  []*pebble.Iterator
 	marks  []watermark // by shard
 }
 
-// read asks a question. It holds the store in place meanwhile.
+// read runs a query on a snapshot, blocking store replacement meanwhile.
 func (v *Views) read(question func(*snapshot) error) error {
 	v.mu.RLock()
 	defer v.mu.RUnlock()
@@ -54,9 +53,8 @@ func (v *Views) read(question func(*snapshot) error) error {
 	return err
 }
 
-// open takes the snapshot. asOf is the instant up to which it has everything: the
-// newest record's of the shard that is behind the furthest. A shard that is not
-// behind holds nothing back, however long ago its newest record was.
+// open takes the snapshot. asOf is the lowest watermark of the lagging shards; an idle, fully
+// indexed shard does not hold it back.
 func (sn *snapshot) open() error {
 	last := make([]uint64, len(sn.v.followers))
 	for i, f := range sn.v.followers {
@@ -85,8 +83,8 @@ func (sn *snapshot) open() error {
 	return nil
 }
 
-// upTo is the instant up to which a shard that is behind is complete. Before its first
-// record that is just before this: 0 would say that nothing is missing.
+// upTo returns the time up to which a lagging shard is complete. With nothing indexed, that is just
+// before its first record, since 0 would mean complete.
 func (sn *snapshot) upTo(shardAt int, m *watermark) (int64, error) {
 	if m.seq > 0 {
 		return m.stamp, nil
@@ -107,7 +105,7 @@ func (sn *snapshot) close() error {
 	return errors.Join(append(errs, sn.s.Close())...)
 }
 
-// value reads what a key holds; v stays zero when there is none.
+// value decodes a key into v, leaving v zero if it is absent.
 func (sn *snapshot) value(key []byte, v value) error { return get(sn.s, key, v) }
 
 // iter is an iterator that closes with the snapshot.
@@ -119,7 +117,6 @@ func (sn *snapshot) iter(from, until []byte) (*pebble.Iterator, error) {
 	return it, err
 }
 
-// list opens a list of a shard.
 func (sn *snapshot) list(shard int, s scope, c class) (*list, error) {
 	l := &list{r: sn.s, prefix: appendList(nil, shard, s, c)}
 	key := append(slices.Clip(l.prefix), partHead)
@@ -136,7 +133,7 @@ func (sn *snapshot) list(shard int, s scope, c class) (*list, error) {
 // record reads a journal record that the snapshot covers.
 func (sn *snapshot) record(shard int, seq uint64, rec *shard.Record) error {
 	if !sn.v.followers[shard].src.Record(seq, rec) {
-		return ErrNotReady // the shard is being replaced under us
+		return ErrNotReady // the shard is being replaced
 	}
 	return nil
 }

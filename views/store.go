@@ -14,17 +14,14 @@ import (
 	"github.com/scrip-engine/scrip/internal/machine"
 )
 
-// formatVersion is the version of the key space. A directory of any other is
-// deleted and built again (V6): no migration is worth its tests here.
+// formatVersion versions the key layout. Other versions are rebuilt, not migrated (V6).
 const formatVersion = 14
 
-// Sizes of the views' Pebble. Most keys of a batch are scattered over the whole
-// key space, so every flush overlaps all that is on disk, and what a record costs
-// is the number of times that it is merged down.
+// Pebble tuning. Keys are scattered, so every flush overlaps all data on disk and write
+// amplification dominates the cost.
 const (
-	// memTableBytes and memTables: one takes writes while the other is flushed. In
-	// one of 32 MB, which no core's cache holds, finding the place of a key costs a
-	// third more. A memtable begins small and grows: an idle node does not pay.
+	// One memtable takes writes while the other flushes. At 32 MB, CPU cache misses make inserts a
+	// third slower. Memtables grow on demand.
 	memTableBytes = 8 << 20
 	memTables     = 2
 	// Each flush or ingested table adds a sublevel to L0. Pebble compacts L0 at half of
@@ -32,24 +29,21 @@ const (
 	// level below less often, but a read has more tables to probe.
 	mergeFlushes = 64
 	stopFlushes  = 96
-	// cacheBytes bounds blocks, filters and, because Pebble charges them to its
-	// cache, the memtables: what is left for blocks is 32 MB at the least.
+	// cacheBytes includes the memtables, which Pebble charges to its cache, leaving at least 32 MB
+	// for blocks and filters.
 	cacheBytes    = memTables*memTableBytes + 32<<20
 	manifestBytes = 16 << 20
-	// baseBytes and tableBytes: the first level below the flushes is as large as
-	// what is merged into it, and a table's filter is loaded as a whole.
+	// baseBytes matches the volume compacted from L0. tableBytes is small because a table's filter
+	// is loaded whole.
 	baseBytes  = 128 << 20
 	tableBytes = 8 << 20
-	// filterBitsPerKey: most heads that a record asks for do not exist yet; at 10
-	// bits one in a hundred of these questions reads a block in vain.
+	// filterBitsPerKey gives 1% false positives. Most lookups are for absent heads.
 	filterBitsPerKey = 10
 )
 
-// errOther: the directory belongs to another format or another set of shards.
 var errOther = errors.New("views: format or shard mismatch")
 
-// openStore opens the Pebble under dir, or throws it away and starts an empty
-// one when it is damaged or of another format (V6).
+// openStore opens the store, recreating it if it is corrupt or incompatible (V6).
 func (v *Views) openStore() (db *pebble.DB, err error) {
 	fs, dir := v.cfg.FS, v.storeDir()
 	db, err = v.tryStore(dir)
@@ -61,16 +55,15 @@ func (v *Views) openStore() (db *pebble.DB, err error) {
 	}
 	v.log.Warn("views: the directory is unusable; rebuilding", "dir", dir, "error", err)
 	v.rebuilds.Add(1)
-	v.generation++ // what the first attempt still has to say of its files is no news
+	v.generation++ // ignore late errors from the first attempt
 	if err := fs.RemoveAll(dir); err != nil {
 		return nil, fmt.Errorf("remove views: %w", err)
 	}
 	return v.tryStore(dir)
 }
 
-// isRefusedBySystem reports that the system did not let us read or write: no permission, no room, too
-// many open files. That is no damage, and a new store would meet the same. A file that is missing is
-// damage.
+// isRefusedBySystem reports errors that a rebuild would not fix, such as denied permission or a
+// full disk. A missing file counts as corruption.
 func isRefusedBySystem(err error) bool {
 	var said syscall.Errno
 	return errors.As(err, &said) && said != syscall.ENOENT
@@ -87,8 +80,7 @@ func (v *Views) tryStore(dir string) (*pebble.DB, error) {
 	return db, nil
 }
 
-// checkMeta compares the directory's format with ours, or writes ours into a new
-// directory.
+// checkMeta verifies the format key, or writes it to a new store.
 func (v *Views) checkMeta(db *pebble.DB) error {
 	want := binary.AppendUvarint(binary.AppendUvarint(nil, formatVersion), uint64(len(v.cfg.Sources)))
 	got, closer, err := db.Get(metaKey())
@@ -122,8 +114,7 @@ func (v *Views) pebbleOptions() *pebble.Options {
 		LBaseMaxBytes:               baseBytes,
 		L0CompactionThreshold:       mergeFlushes,
 		L0StopWritesThreshold:       stopFlushes,
-		// Without a log of its own: what a crash takes is read from the journal
-		// again, and a flush takes whole batches, in their order (V2).
+		// The journal replaces the WAL, and flushes persist whole batches in order (V2).
 		DisableWAL:                 true,
 		CompactionConcurrencyRange: func() (int, int) { return 1, 1 },
 		EventListener: &pebble.EventListener{
@@ -140,8 +131,7 @@ func (v *Views) pebbleOptions() *pebble.Options {
 	o.Experimental.EnableColumnarBlocks = func() bool { return false }
 	for i := range o.Levels {
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(filterBitsPerKey)
-		// Keys share their fronts within a block already. What more a compressor
-		// finds is not worth its part of a node with two cores.
+		// Prefix compression suffices; more is not worth the CPU on two cores.
 		o.Levels[i].Compression = func() *sstable.CompressionProfile { return sstable.NoCompression }
 	}
 	for i := range o.TargetFileSizes {
@@ -150,21 +140,19 @@ func (v *Views) pebbleOptions() *pebble.Options {
 	return o
 }
 
-// backgroundErrors listens to what Pebble does by itself. It tries again at once
-// and for ever, so somebody has to end it.
+// backgroundErrors handles background failures, which Pebble would retry forever.
 type backgroundErrors struct {
 	v          *Views
 	generation int
 	flush      atomic.Pointer[error] // of the last flush
 }
 
-// flushed runs before failed, with the same error. Flushing an empty memtable is
-// an error here, and none there.
+// flushed runs before failed, with the same error. An empty flush is reported as an error only
+// here.
 func (b *backgroundErrors) flushed(i pebble.FlushInfo) { b.flush.Store(&i.Err) }
 
-// failed ends the process when a flush could not write: the memtables have no log,
-// and the follower soon waits for room in them. Of a compaction or a damaged table
-// a new store is free (V6).
+// failed exits on a flush failure, which would stall the follower. Other failures trigger a rebuild
+// (V6).
 func (b *backgroundErrors) failed(err error) {
 	if f := b.flush.Load(); f == nil || *f == nil || !errors.Is(err, *f) {
 		b.v.damaged(b.generation, err)
@@ -174,8 +162,7 @@ func (b *backgroundErrors) failed(err error) {
 	b.v.cfg.Exit(exitFailStop, fmt.Sprintf("views: flush: %v", err))
 }
 
-// closeStore writes what the memtables hold, so that the next start goes on from
-// here, and closes the store.
+// closeStore flushes the memtables and closes the store.
 func (v *Views) closeStore(db *pebble.DB) error {
 	flushed, err := db.AsyncFlush()
 	if err == nil {
@@ -187,9 +174,8 @@ func (v *Views) closeStore(db *pebble.DB) error {
 	return errors.Join(err, db.Close())
 }
 
-// pebbleLog is Pebble's logger. After a failed write of its manifest Pebble calls
-// Fatalf and goes on: nothing it says can be trusted then, so the process ends, as
-// it does for the log of the groups.
+// pebbleLog is Pebble's logger. Fatalf must exit, since Pebble would continue unsafely after a
+// failed manifest write.
 type pebbleLog struct{ v *Views }
 
 func (p pebbleLog) Infof(string, ...any) {}

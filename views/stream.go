@@ -1,6 +1,6 @@
 package views
 
-// selection says which positions of a list a question is about.
+// selection filters list positions by mark.
 type selection uint8
 
 const (
@@ -9,8 +9,7 @@ const (
 	selectMarked
 )
 
-// stream is the part of one list that a question is about, as a sorted sequence
-// with access by rank. Ranks count from the oldest.
+// stream is the selected part of a list, accessed by rank from the oldest entry.
 type stream struct {
 	shard  int
 	list   *list // nil for a stream of the one entry in lone
@@ -20,7 +19,6 @@ type stream struct {
 	lone   item
 }
 
-// newStream is the whole of a list.
 func newStream(shard int, l *list, sel selection, codes bool) *stream {
 	s := &stream{shard: shard, list: l, sel: sel, codes: codes, hi: l.head.n}
 	switch sel {
@@ -32,12 +30,10 @@ func newStream(shard int, l *list, sel selection, codes bool) *stream {
 	return s
 }
 
-// loneStream has one entry.
 func loneStream(it item) *stream { return &stream{shard: it.shard, hi: 1, lone: it} }
 
 func (s *stream) length() int64 { return s.hi - s.lo }
 
-// at reads the k-th entry of the stream.
 func (s *stream) at(k int64) (it item, err error) {
 	if s.list == nil {
 		return s.lone, nil
@@ -65,13 +61,12 @@ func (s *stream) from(stamp int64) error { return s.cut(item{stamp: stamp}, true
 // until drops entries at the instant and later.
 func (s *stream) until(stamp int64) error { return s.cut(item{stamp: stamp}, true, true) }
 
-// after drops entries up to and with a bound, in the direction of reading.
+// after drops entries up to and including bound, in read order.
 func (s *stream) after(bound item, descending bool) error {
 	return s.cut(bound, descending, descending)
 }
 
-// cut finds the first entry at bound (atIt) or behind it and drops those before
-// it, or with the tail those from it on.
+// cut splits the stream at the rank from rankOf and drops the front, or the rest if tail is set.
 func (s *stream) cut(bound item, atIt, tail bool) error {
 	k, err := s.rankOf(&bound, atIt)
 	if err != nil {
@@ -85,8 +80,7 @@ func (s *stream) cut(bound item, atIt, tail bool) error {
 	return nil
 }
 
-// rankOf is the rank, in the whole list, of the first entry not before bound, or
-// without atIt of the first behind it.
+// rankOf returns the list-wide rank of the first entry after bound, or at it if inclusive.
 func (s *stream) rankOf(bound *item, atIt bool) (int64, error) {
 	if s.list == nil {
 		c := s.lone.compare(bound)
@@ -123,8 +117,7 @@ func (s *stream) positionOf(bound *item, atIt bool) (int64, error) {
 	})
 }
 
-// codeAt: within a shard the tie of a code is its position, also in the middle of
-// a run.
+// codeAt converts a code's tiebreaker to its position, which may be inside a run.
 func (s *stream) codeAt(bound *item, atIt bool) (int64, error) {
 	pos := int64(bound.tie)
 	if atIt {

@@ -11,16 +11,16 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// What was redeemed, given back and sold is counted where its record says, and by quarters of an hour: midnight is at one
-// of them in every time zone. So nothing that becomes of a branch or a till later changes a day.
+// Takings are summed per quarter hour, which aligns with midnight in every time zone. They use the
+// location in the record, so later changes to stores and registers do not alter past days.
 
 const quarterMillis = 15 * minuteMillis
 
-// Takings are the sums of one spot in one currency, in minor units. They count as a Bucket does.
+// Takings holds the sums for one location and currency, in minor units, counted as in Bucket.
 type Takings struct {
 	Redemptions, Discount, Gift         int64
-	Rollbacks, DiscountBack, GiftBack   int64 // given back here, wherever and whenever it was redeemed
-	CardsSold, Sold, CardsEnded, Unsold int64 // how many gift cards, and for how much
+	Rollbacks, DiscountBack, GiftBack   int64 // rolled back here, wherever and whenever redeemed
+	CardsSold, Sold, CardsEnded, Unsold int64 // count and value of cards sold and canceled
 }
 
 func (t *Takings) list() [10]*int64 {
@@ -45,15 +45,15 @@ func (t *Takings) decode(b []byte) error {
 	return end(&in)
 }
 
-// TakingsOf says whose they are. Currency is 0 for discounts in that of the project.
+// TakingsOf identifies a Takings. Currency is 0 for discounts in the project's currency.
 type TakingsOf struct {
 	shard.Spot
 	Currency uint16
-	// Member is the actor, where somebody of the team was at no till; else 0.
+	// Member is the acting team member if no register was used, otherwise 0.
 	Member uint32
 }
 
-// takingsAt is what a record counts in, for change.
+// takingsAt returns a record's takings for modification.
 func (p *projector) takingsAt(rec *shard.Record, currency uint16) (*Takings, error) {
 	be, at := binary.BigEndian, rec.Spot()
 	p.key = appendQuarter(p.key[:0], p.shard, rec.Project, rec.Stamp/quarterMillis)
@@ -66,8 +66,8 @@ func (p *projector) takingsAt(rec *shard.Record, currency uint16) (*Takings, err
 	return p.takings.edit(p.db, p.key)
 }
 
-// takingsCurrency is the currency of a redemption's money. What points took off an order in another currency than the
-// project's is in no sum: the record does not have that currency.
+// takingsCurrency returns the currency that a redemption is summed in. Points discounts on foreign
+// orders are not summed, since the record lacks that currency.
 func takingsCurrency(red *shard.Record) uint16 {
 	if red.Currency == coupon.Points.Numeric() || red.Flags&(shard.RecordIsGift|shard.RecordForeign) == 0 {
 		return 0
@@ -75,7 +75,7 @@ func takingsCurrency(red *shard.Record) uint16 {
 	return red.Currency
 }
 
-// inTakings is what an amount of a discount counts there.
+// inTakings returns a discount's contribution to the takings.
 func inTakings(red *shard.Record, amount int64) int64 {
 	if takingsCurrency(red) == 0 {
 		return red.Summed(amount)
@@ -83,7 +83,7 @@ func inTakings(red *shard.Record, amount int64) int64 {
 	return amount
 }
 
-// took counts a redemption that is not of the past.
+// took counts a non-historical redemption.
 func (p *projector) took(rec *shard.Record, again int64) error {
 	t, err := p.takingsAt(rec, takingsCurrency(rec))
 	if err == nil {
@@ -94,7 +94,8 @@ func (p *projector) took(rec *shard.Record, again int64) error {
 	return err
 }
 
-// gaveBack counts a rollback. A code that stays with a changed order has given nothing back: it takes another amount.
+// gaveBack counts a rollback. If the code carries over to an updated order, it adjusts the amounts
+// instead.
 func (p *projector) gaveBack(back, red *shard.Record) error {
 	t, err := p.takingsAt(back, takingsCurrency(red))
 	if err != nil {
@@ -109,7 +110,8 @@ func (p *projector) gaveBack(back, red *shard.Record) error {
 	return nil
 }
 
-// soldCards counts the gift cards that an order has sold anew, or ended, since its record before. known is how many it has.
+// soldCards counts the gift cards sold or canceled since the order's previous sale record. known is
+// the number of earlier records.
 func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error {
 	now, err := rec.Cards()
 	if err != nil || len(now) == 0 {
@@ -139,7 +141,7 @@ func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error
 	return err
 }
 
-// returnedCards counts the sold gift cards that end by a return.
+// returnedCards counts sold gift cards canceled by a return.
 func (p *projector) returnedCards(rec *shard.Record) error {
 	back, err := rec.CardsBack()
 	if err != nil || back.Count == 0 {

@@ -2,41 +2,36 @@ package views
 
 import "time"
 
-// A follower is throttled. A redemption is worth more than its place in a list: on
-// two cores a follower that runs for ten milliseconds makes everybody wait so long.
+// Followers are throttled to protect redemption latency on small machines.
 //
-// While the journal grows by more than busyRate the follower works in slices of at
-// most slice and rests after each, so that all followers together take a share of
-// one core. The share rises with the lag, from shareMin to all of a core when the
-// view is behindMax records or behindTime behind: a load that the least share
-// cannot follow settles at a lag below these, and one that a whole core cannot
-// follow is limited by nothing but itself. When the journal does not grow so fast,
-// or while somebody waits for a record (WaitFor), there is no rest.
+// While a journal grows faster than busyRate, its follower pauses after each time slice, so that
+// all followers together use a share of one core. The share rises from shareMin to a full core at a
+// lag of behindMax records or behindTime. Lag is unbounded only if a full core cannot keep up.
+// There are no pauses while a caller is in WaitFor.
 const (
 	busyRate   = 2000 // records a second
 	slice      = 500 * time.Microsecond
 	shareMin   = 0.25 // of one core
 	behindMax  = 1_000_000
 	behindTime = 30 * time.Second
-	// restMin is the least rest of one that has caught up: whoever begins again finds
-	// none of its memory near, and shares that among the records that came meanwhile.
+	// restMin is the minimum pause once caught up, which amortizes cold CPU caches over more
+	// records.
 	restMin = 20 * time.Millisecond
-	// restMax is reached by slices that were interrupted themselves.
+	// restMax caps the pause after a preempted slice.
 	restMax = 50 * time.Millisecond
-	// rateWindow is how long growth is measured before it counts.
+	// rateWindow is the measurement window for journal growth.
 	rateWindow = 100 * time.Millisecond
 )
 
-// throttle measures the growth of one journal and says how long to rest. It belongs to
-// the follower's goroutine.
+// throttle computes pauses from a journal's growth rate. The follower's goroutine owns it.
 type throttle struct {
-	followers int // share the share
+	followers int // number sharing the CPU budget
 	since     time.Time
 	last      uint64  // sequence of the newest record at since
 	rate      float64 // records a second, in the window before
 }
 
-// observe takes note of how long the journal is.
+// observe samples the journal's length.
 func (p *throttle) observe(now time.Time, last uint64) {
 	if p.since.IsZero() || last < p.last {
 		p.since, p.last, p.rate = now, last, 0
@@ -50,8 +45,7 @@ func (p *throttle) observe(now time.Time, last uint64) {
 
 func (p *throttle) busy() bool { return p.rate > busyRate }
 
-// rest is how long to rest after work, behind records before the end of the
-// journal; 0 when nobody is in the way.
+// rest returns the pause after a slice, given the lag in records. It is 0 under light load.
 func (p *throttle) rest(worked time.Duration, behind uint64) time.Duration {
 	if !p.busy() {
 		return 0

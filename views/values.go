@@ -9,10 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// errFormat: a value is not what its key says. The view is damaged (V6).
+// errFormat indicates a corrupt store (V6).
 var errFormat = errors.New("views: malformed value")
 
-// end refuses a value that could not be read, or goes on.
+// end returns errFormat after a decoding error or if bytes remain.
 func end(r *binread.Reader) error {
 	if r.End() != "" {
 		return errFormat
@@ -20,12 +20,12 @@ func end(r *binread.Reader) error {
 	return nil
 }
 
-// watermark is how far a shard's journal is covered.
+// watermark is the indexed position in a shard's journal.
 type watermark struct {
 	seq   uint64
 	stamp int64
 	codes uint64 // issued by the records covered: the next shard-wide ordinal
-	check uint64 // of the record at seq: does the shard tell the same story
+	check uint64 // hash of the record at seq, to detect divergence
 }
 
 func (w *watermark) appendTo(dst []byte) []byte {
@@ -41,7 +41,7 @@ func (w *watermark) decode(b []byte) error {
 	return end(&in)
 }
 
-// packHeld names the code of a holder's entry.
+// packHeld encodes a code for a holder's list.
 func packHeld(campaign uint32, p Place) uint64 {
 	return uint64(campaign)<<32 | uint64(p.Slot)<<20 | uint64(p.Ordinal)
 }
@@ -50,7 +50,7 @@ func unpackHeld(v uint64) (campaign uint32, p Place) {
 	return uint32(v >> 32), Place{uint16(v >> 20 & (coupon.Slots - 1)), uint32(v & (1<<20 - 1))}
 }
 
-// sum counts the marks of a stretch of positions.
+// sum counts the marks in a range of positions.
 type sum struct{ marked int64 }
 
 func (s *sum) appendTo(dst []byte) []byte {
@@ -73,15 +73,15 @@ func (s *sum) decode(b []byte) error {
 type block struct{ words [blockPositions / 64]uint64 }
 
 const (
-	// A search walks the keys of each level in turn: all of the top, which are 200
-	// in a list of 100 million, and 32 of each of the two below.
+	// A search scans the whole top level (200 keys for 100 million entries) and 32 keys of each
+	// lower level.
 	topShift   = 19
 	superShift = 14
 	blockShift = 9
 
 	blockPositions = 1 << blockShift
 
-	blockBits = 1 // followed by the bits without the zero bytes at their end
+	blockBits = 1 // followed by the bitmap, without trailing zero bytes
 	blockFull = 2
 )
 
@@ -94,8 +94,7 @@ func (b *block) count() (n int64) {
 
 func (b *block) has(bit int64) bool { return b.words[bit/64]>>(bit%64)&1 == 1 }
 
-// appendTo writes a full block, of which an ended campaign has thousands, as one
-// byte.
+// appendTo encodes a full block as one byte; a deleted campaign has thousands.
 func (b *block) appendTo(dst []byte) []byte {
 	switch b.count() {
 	case 0:
@@ -130,8 +129,8 @@ func (b *block) decode(v []byte) error {
 	return nil
 }
 
-// codeState is what sets a code apart: it is disabled, or somebody holds it, or it is
-// a gift card that was deleted, to which credits may still come back.
+// codeState is stored for disabled or assigned codes and for deleted gift cards, which can still
+// receive refunds.
 type codeState struct {
 	off    bool
 	gone   bool

@@ -19,9 +19,8 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Source is the journal of one shard, and the little of its state that never
-// changes once it is there. *shard.Shard is one. Its methods are called from any
-// goroutine, beside Apply, and take its locks for as short as a copy takes.
+// Source exposes a shard's journal and immutable state. *shard.Shard implements it. Methods must be
+// safe to call concurrently with Apply and hold locks only to copy.
 type Source interface {
 	// LastSeq is the sequence of the newest record.
 	LastSeq() uint64
@@ -29,76 +28,73 @@ type Source interface {
 	Record(seq uint64, rec *shard.Record) bool
 	// Event reads the record with a public id.
 	Event(id coupon.ID, rec *shard.Record) bool
-	// Place is where the code with a shard-wide ordinal lives.
+	// Place locates a code by shard-wide ordinal.
 	Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool)
-	// EachCode hands out the texts of n codes from a shard-wide ordinal on. ok is false where there are fewer.
+	// EachCode yields n codes starting at a shard-wide ordinal. ok is false if there are fewer.
 	EachCode(first uint32, n int, yield func(code []byte)) (ok bool)
-	// Look is asked by place, for the record at which a code was issued.
+	// Look loads a code by location, to find its issuing record.
 	Look(q *shard.Query, l *shard.Look)
-	// Campaign is asked for what the cards of a campaign are issued with.
+	// Campaign returns a campaign's defaults for issued cards.
 	Campaign(ordinal uint32) (shard.CampaignInfo, bool)
 }
 
 var _ Source = (*shard.Shard)(nil)
 
-// Config of Views. FS, Dir and Sources are required.
+// Config configures Views. FS, Dir and Sources are required.
 type Config struct {
-	// FS carries every byte.
+	// FS is used for all I/O.
 	FS  vfs.FS
 	Dir string
 	// Sources are the node's shards, in their order. They outlive the Views.
 	Sources []Source
 
-	// Scarce reports that the disk is short of what others need more: the followers
-	// wait. Default: it never is.
+	// Scarce reports low disk space, which pauses the followers. It may be nil.
 	Scarce func() bool
 
 	Logger     *slog.Logger          // default: none
 	Registerer prometheus.Registerer // may be nil
-	// Exit ends the process when a write of Pebble's failed. Default: os.Exit.
+	// Exit terminates the process after a Pebble write failure. The default is os.Exit.
 	Exit func(code int, reason string)
 }
 
-// exitFailStop is the exit code of a process that could not trust its storage.
+// exitFailStop is the exit code for storage failures.
 const exitFailStop = 70
 
-// Errors of questions. All are "not done"; ask again later.
+// Query errors. The query did not run and may be retried.
 var (
-	// ErrNotReady: a shard has not yet replayed what the view already covers, or the view
-	// has not yet reached what the journal had when its store was opened. After a crash
-	// that is what was not written, and after a rebuild everything: lists would be empty.
+	// ErrNotReady means that a shard is still replaying up to the watermark, or that the view is
+	// catching up after a crash or rebuild.
 	ErrNotReady = errors.New("views: not ready")
-	// ErrNoRoom is an ErrNotReady that lasts until the disk has room again (Config.Scarce).
+	// ErrNoRoom wraps ErrNotReady while disk space is low (Config.Scarce).
 	ErrNoRoom = fmt.Errorf("%w: low disk space", ErrNotReady)
-	// ErrClosed: Close was called.
+	// ErrClosed is returned after Close.
 	ErrClosed = errors.New("views: closed")
 )
 
-// Views are the read models of a node. Questions may be asked from any number of
-// goroutines.
+// Views holds a node's read models. It is safe for concurrent use.
 type Views struct {
 	cfg       Config
 	log       *slog.Logger
 	lock      io.Closer
 	followers []*follower
 	rebuilds  atomic.Int64
-	damage    chan damage // to the keeper; room for one
+	damage    chan damage // rebuild requests; capacity 1
 	stop      context.CancelFunc
 	running   context.Context
 	work      sync.WaitGroup
 	metrics   *collector
 
 	broken      sync.Once
-	storeBroken chan struct{} // closed when a store could not be written: do not wait for it
+	storeBroken chan struct{} // closed after a write failure, to end waits on the store
 
-	// mu is held for reading by whoever uses db, for writing by who replaces it.
+	// mu is read-locked to use db and write-locked to replace it.
 	mu         sync.RWMutex
 	db         *pebble.DB // nil while there is none; guarded by mu
 	generation int        // of db; guarded by mu
 	closed     bool       // guarded by mu
 }
 
-// Open takes the directory, or creates it, and begins to follow the sources.
+// Open locks the directory, creating it if needed, and starts following the sources.
 func Open(cfg Config) (*Views, error) {
 	if cfg.FS == nil || cfg.Dir == "" || len(cfg.Sources) == 0 {
 		return nil, errors.New("open views: FS, Dir and Sources are required")
@@ -158,8 +154,7 @@ func (v *Views) open() (err error) {
 
 func (v *Views) storeDir() string { return v.cfg.FS.PathJoin(v.cfg.Dir, "db") }
 
-// Close stops the followers, waits for questions under way and releases the
-// directory. It may be called more than once.
+// Close stops the followers, waits for running queries and unlocks the directory. It is idempotent.
 func (v *Views) Close() error {
 	v.stop()
 	v.work.Wait()
@@ -183,7 +178,7 @@ func (v *Views) closeFiles() error {
 	var errs []error
 	switch {
 	case v.db == nil:
-	case v.cfg.Scarce(): // what is left of the disk is for the log: the next start reads the journal again
+	case v.cfg.Scarce(): // skip the flush to leave space for the log
 		errs = append(errs, v.db.Close())
 	default:
 		errs = append(errs, v.closeStore(v.db))
@@ -195,17 +190,16 @@ func (v *Views) closeFiles() error {
 	return errors.Join(errs...)
 }
 
-// Notify says that a shard's journal may have grown. It never blocks and never
-// allocates: Apply's goroutine may call it.
+// Notify signals that a shard's journal may have grown. It neither blocks nor allocates, so Apply
+// may call it.
 func (v *Views) Notify(shard int) {
 	select {
 	case v.followers[shard].wake <- struct{}{}:
-	default: // it rings already
+	default: // already signaled
 	}
 }
 
-// Watermark is how far a shard's journal is covered: the sequence of the newest
-// record in the view and its replicated time, both 0 before the first.
+// Watermark returns the sequence and replicated time of a shard's last indexed record, or zeros.
 func (v *Views) Watermark(shard int) (seq uint64, stamp int64) {
 	f := v.followers[shard]
 	f.mu.Lock()
@@ -213,8 +207,8 @@ func (v *Views) Watermark(shard int) (seq uint64, stamp int64) {
 	return f.published.seq, f.published.stamp
 }
 
-// WaitFor returns when the view covers a shard's record and answers questions, or with the
-// context's error, ErrClosed or ErrNoRoom.
+// WaitFor blocks until the views are ready and cover a shard's record. It fails with the context's
+// error, ErrClosed or ErrNoRoom.
 func (v *Views) WaitFor(ctx context.Context, shard int, seq uint64) error {
 	err := v.followers[shard].wait(ctx, seq, func(f *follower) bool { return f.verified && f.published.seq >= seq })
 	for _, f := range v.followers {
@@ -237,7 +231,7 @@ func (f *follower) wait(ctx context.Context, seq uint64, done func(*follower) bo
 	defer f.waiting.Add(-1)
 	select {
 	case f.urgent <- struct{}{}:
-	default: // it does
+	default: // already signaled
 	}
 	for {
 		f.mu.Lock()

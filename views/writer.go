@@ -6,10 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// These bound what a follower caches, in values of each kind. Customers come back, and each
-// is a head and a count; a code and an order have few redemptions, which come soon
-// after each other or not at all. A head with its place in the map is 230 bytes and
-// its tail, a count 220: 48 MB in all.
+// Cache sizes, in entries. Returning customers need a head and a count each; codes and orders are
+// reused soon or never. A head takes 230 bytes plus its tail and a count 220, for 48 MB in total.
 const (
 	headsMax   = 104 << 10
 	onceMax    = 8 << 10 // heads of codes and orders
@@ -30,15 +28,14 @@ const (
 	nurseryKeys = 128 << 10
 )
 
-// anyCache is a cache of any type of value.
 type anyCache interface {
 	changed() int
 	nearlyFull() bool
 	flush(d *writeBuffer)
 }
 
-// projector turns journal records into lists and counts. It belongs to one
-// follower; all it does between two commits is one atomic write.
+// projector turns journal records into lists and counts. One follower owns it, and each commit is
+// atomic.
 type projector struct {
 	shard int
 	src   Source
@@ -69,7 +66,7 @@ type projector struct {
 	card   shard.Look
 }
 
-// newProjector remembers its share of what the followers together may.
+// newProjector divides the cache budgets evenly among followers.
 func newProjector(shard int, src Source, db *pebble.DB, mark watermark, followers int) *projector {
 	p := &projector{shard: shard, src: src, db: db, mark: mark, written: mark, keysMax: commitKeys / followers,
 		nursery: nursery{size: nurseryKeys / followers},
@@ -90,7 +87,7 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 	return p
 }
 
-// full reports that a commit is as large as it may be.
+// full reports whether the pending commit has reached its size limit.
 func (p *projector) full() bool {
 	keys := len(p.buffer.entries)
 	for _, c := range p.all {
@@ -175,8 +172,8 @@ func (p *projector) find(s scope, c class, seq uint64) (r run, ok bool, err erro
 	return r, err == nil && r.seq == seq, err
 }
 
-// open is a list as the record finds it: what is not committed yet is in the tail
-// of its head. It is good until something is appended; close it.
+// open returns a list including uncommitted entries. It is valid until the next append and must be
+// closed.
 func (p *projector) open(s scope, c class) (*list, error) {
 	h, err := p.headOf(s, c)
 	if err != nil {
@@ -185,8 +182,7 @@ func (p *projector) open(s scope, c class) (*list, error) {
 	return &list{r: p.db, prefix: appendList(nil, p.shard, s, c), head: *h}, nil
 }
 
-// markRange marks the positions [from, until) of a list (V3). Those that are
-// marked already stay so.
+// markRange idempotently marks positions [from, until) of a list (V3).
 func (p *projector) markRange(s scope, c class, from, until int64) error {
 	prefix := appendList(nil, p.shard, s, c)
 	h, err := p.headOf(s, c)
@@ -214,7 +210,7 @@ func (p *projector) markRange(s scope, c class, from, until int64) error {
 	return nil
 }
 
-// set sets the bits [from, until) and returns how many were not.
+// set sets bits [from, until) and returns the number newly set.
 func (b *block) set(from, until int64) (added int64) {
 	for bit := from; bit < until; bit++ {
 		if !b.has(bit) {

@@ -1,14 +1,10 @@
-// Package webhooks hands events to servers of a shop. It keeps nothing: engine/internal/events has what waits,
-// and tries again.
-//
-//	network.go  where events may go
-//	sign.go     the signature: how a receiver knows who has sent an event
-//	send.go     one request, with its headers
+// Package webhooks signs and delivers events over HTTP. Queueing and retries are in
+// engine/internal/events.
 //
 // # Invariants
 //
-//   - WH1 Nothing goes to an address that is not public, unless whoever runs the server has named its
-//     network. The address is the one that is connected to, whatever a name says: a name may mean
-//     another address a moment later. Redirects are not followed, and proxies are not asked.
-//   - WH2 Send returns nil only if the receiver has answered with 2xx.
+//   - WH1 Nothing is sent to a non-public address unless the operator allows its network (SSRF
+//     protection). The check uses the dialed address, to defeat DNS rebinding. Redirects and
+//     proxies are not used.
+//   - WH2 Send returns nil only for a 2xx response.
 package webhooks

@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// reserved are networks of the IANA registries of special addresses: a server's own, those of its
-// neighbours, and of what tells machines of a cloud their secrets.
+// reserved lists the IANA special-purpose ranges, including loopback, private and cloud metadata
+// addresses.
 var reserved = []string{
 	"0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24",
 	"192.31.196.0/24", "192.52.193.0/24", "192.88.99.0/24", "192.168.0.0/16", "192.175.48.0/24", "198.18.0.0/15", "198.51.100.0/24",
@@ -15,14 +15,13 @@ var reserved = []string{
 	"2001::/23", "2001:db8::/32", "2002::/16", "2620:4f:8000::/48", "3fff::/20",
 }
 
-// global has all public addresses of IPv6, and those of reserved that are within it.
+// global contains all public IPv6 addresses, and some reserved ranges.
 const global = "2000::/3"
 
-// translated has those of IPv4 as a network without it sees them (NAT64, RFC 6052). The last four bytes are the address.
+// translated is the NAT64 prefix (RFC 6052). The last four bytes are the IPv4 address.
 const translated = "64:ff9b::/96"
 
-// CheckAddress returns why nothing is sent to an address (WH1). own are the networks that whoever runs the
-// server has named.
+// CheckAddress returns an error unless addr is public or in one of the allowed networks (WH1).
 func CheckAddress(addr netip.Addr, own []netip.Prefix) error {
 	if isOwn(addr, own) {
 		return nil
@@ -39,7 +38,7 @@ func CheckAddress(addr netip.Addr, own []netip.Prefix) error {
 	return nil
 }
 
-// checkUnencrypted returns why nothing is sent to an address without TLS.
+// checkUnencrypted permits plaintext only to allowed networks.
 func checkUnencrypted(addr netip.Addr, own []netip.Prefix) error {
 	if isOwn(addr, own) {
 		return nil
@@ -51,5 +50,5 @@ func isOwn(addr netip.Addr, own []netip.Prefix) bool {
 	return slices.ContainsFunc(own, func(p netip.Prefix) bool { return p.Contains(plain(addr)) })
 }
 
-// plain is 10.0.0.1 for ::ffff:10.0.0.1.
+// plain unmaps IPv4-in-IPv6 and drops the zone.
 func plain(addr netip.Addr) netip.Addr { return addr.Unmap().WithZone("") }

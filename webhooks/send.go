@@ -17,42 +17,42 @@ import (
 )
 
 const (
-	// SendMax is how long a receiver may take. Standard Webhooks asks for 15 to 30 seconds.
+	// SendMax is the request timeout. Standard Webhooks recommends 15 to 30 seconds.
 	SendMax = 20 * time.Second
-	// answerBytesMax is read of an answer, so that its connection can be used again.
+	// answerBytesMax is how much of a response is drained so its connection can be reused.
 	answerBytesMax = 4 << 10
-	// connectionsMax is how many a receiver gets at once.
+	// connectionsMax limits connections per host.
 	connectionsMax = 8
 )
 
-// Message is an event on its way.
+// Message is an event to deliver.
 type Message struct {
 	URL, Secret string
-	// Former are secrets that sign beside it, until the receiver knows the new one.
+	// Former lists previous secrets that also sign during rotation.
 	Former []string
-	// ID is that of the event: a receiver may get it twice.
+	// ID is the event ID. Receivers may see duplicates.
 	ID   string
 	Body []byte
 	At   time.Time
 }
 
-// Refusal is the answer of a receiver that has not taken an event.
+// Refusal is the error for a non-2xx response.
 type Refusal struct {
 	Status int
-	// After is for how long the receiver wants to be left alone, by Retry-After; 0 if it does not say.
+	// After is the Retry-After delay, or 0.
 	After time.Duration
 	text  string
 }
 
 func (r *Refusal) Error() string { return "the endpoint returned " + r.text }
 
-// Sender is ready for some goroutines at once.
+// Sender delivers events. It is safe for concurrent use.
 type Sender struct {
 	own                 atomic.Pointer[[]netip.Prefix]
 	secure, unencrypted *http.Client
 }
 
-// NewSender returns one that may send to public addresses, and to the networks that are named.
+// NewSender returns a Sender for public addresses and the given networks.
 func NewSender(own []netip.Prefix) *Sender {
 	s := new(Sender)
 	s.own.Store(&own)
@@ -60,13 +60,13 @@ func NewSender(own []netip.Prefix) *Sender {
 	return s
 }
 
-// Allow names the networks anew.
+// Allow replaces the allowed networks.
 func (s *Sender) Allow(own []netip.Prefix) {
 	s.own.Store(&own)
-	s.Close() // a connection that waits may lead to a network that was allowed before
+	s.Close() // idle connections may lead to networks no longer allowed
 }
 
-// newClient returns one that connects to no address but those that check allows.
+// newClient returns a client that dials only addresses that pass check.
 func (s *Sender) newClient(check func(netip.Addr, []netip.Prefix) error) *http.Client {
 	dialer := s.dialer(check)
 	return &http.Client{
@@ -77,7 +77,8 @@ func (s *Sender) newClient(check func(netip.Addr, []netip.Prefix) error) *http.C
 	}
 }
 
-// Dialer connects to no address but those that events may go to, with TLS or without: queues are under the same rule.
+// Dialer returns a dialer with the address policy for TLS or plaintext connections. Queues use it
+// too.
 func (s *Sender) Dialer(encrypted bool) *net.Dialer {
 	if encrypted {
 		return s.dialer(CheckAddress)
@@ -95,8 +96,7 @@ func (s *Sender) dialer(check func(netip.Addr, []netip.Prefix) error) *net.Diale
 	}}
 }
 
-// CheckURL returns why an address cannot be that of a receiver. Without TLS events go to networks of one's own
-// alone.
+// CheckURL validates an endpoint URL. Plain HTTP is permitted only to allowed networks.
 func (s *Sender) CheckURL(text string) error {
 	u, err := url.Parse(text)
 	own := *s.own.Load()
@@ -110,7 +110,7 @@ func (s *Sender) CheckURL(text string) error {
 	}
 	addr, err := netip.ParseAddr(u.Hostname())
 	switch {
-	case err != nil: // a name: what it means is seen when events are sent
+	case err != nil: // host names are checked when dialing
 		return nil
 	case u.Scheme == "http":
 		return checkUnencrypted(addr, own)
@@ -118,15 +118,15 @@ func (s *Sender) CheckURL(text string) error {
 	return CheckAddress(addr, own)
 }
 
-// Send hands an event over, and returns the status of the answer; 0 if there was none (WH2). If there was one that
-// refuses, the error is a *Refusal.
+// Send delivers m and returns the HTTP status, or 0 without a response (WH2). A non-2xx response
+// yields a *Refusal.
 func (s *Sender) Send(ctx context.Context, m *Message) (status int, err error) {
 	status, err = s.send(ctx, m, m.Secret, m.Former)
 	if len(m.Former) == 0 || slices.Contains([]int{0, http.StatusGone, http.StatusTooManyRequests, http.StatusServiceUnavailable}, status) {
 		return status, err
 	}
-	// Some receivers compare the whole header with one signature, and X-Voucherify-Signature has room for one
-	// alone. So what was refused goes out by each secret, too.
+	// Some receivers compare the whole header with one signature, and X-Voucherify-Signature holds
+	// only one. Retry with each secret on its own.
 	for _, secret := range append([]string{m.Secret}, m.Former...) {
 		if err == nil {
 			break
@@ -162,21 +162,21 @@ func (s *Sender) send(ctx context.Context, m *Message, secret string, former []s
 	}
 	answer, err := client.Do(req)
 	if err != nil {
-		var failed *url.Error // which repeats the address
+		var failed *url.Error // unwrap to omit the URL
 		if errors.As(err, &failed) {
 			err = failed.Err
 		}
 		return 0, err
 	}
 	defer answer.Body.Close()
-	_, _ = io.CopyN(io.Discard, answer.Body, answerBytesMax) // what is left ends the connection
+	_, _ = io.CopyN(io.Discard, answer.Body, answerBytesMax) // a longer body closes the connection
 	if answer.StatusCode < 200 || answer.StatusCode > 299 {
 		return answer.StatusCode, &Refusal{answer.StatusCode, retryAfter(answer.Header.Get("Retry-After"), m.At), answer.Status}
 	}
 	return answer.StatusCode, nil
 }
 
-// retryAfter reads a header that has seconds, or a time (RFC 9110, 10.2.3).
+// retryAfter parses a delay in seconds or an HTTP date (RFC 9110, 10.2.3).
 func retryAfter(text string, now time.Time) time.Duration {
 	if seconds, err := strconv.ParseUint(text, 10, 31); err == nil {
 		return time.Duration(seconds) * time.Second
@@ -188,7 +188,7 @@ func retryAfter(text string, now time.Time) time.Duration {
 	return max(0, at.Sub(now))
 }
 
-// Close ends connections that wait for the next event.
+// Close closes idle connections.
 func (s *Sender) Close() {
 	s.secure.CloseIdleConnections()
 	s.unencrypted.CloseIdleConnections()

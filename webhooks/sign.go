@@ -17,15 +17,15 @@ const (
 	secretBytes  = 32
 )
 
-// NewSecret draws what the server and a receiver share.
+// NewSecret generates a signing secret.
 func NewSecret() string {
 	var b [secretBytes]byte
 	rand.Read(b[:]) // never fails
 	return secretPrefix + base64.StdEncoding.EncodeToString(b[:])
 }
 
-// Body writes an event as JSON.stringify does. Receivers that follow Voucherify's page parse the body, write it again,
-// and check the signature over that.
+// Body encodes an event as JSON.stringify does, because receivers that follow Voucherify's
+// documentation re-serialize the body before verifying it.
 func Body(event any) ([]byte, error) {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
@@ -37,7 +37,7 @@ func Body(event any) ([]byte, error) {
 	if !bytes.Contains(text, []byte(`\u202`)) {
 		return text, nil
 	}
-	// encoding/json escapes two characters all the same. A backslash is followed by one character at least.
+	// encoding/json still escapes U+2028 and U+2029. A backslash is never the last byte.
 	out := text[:0]
 	for len(text) > 0 {
 		switch {
@@ -54,8 +54,8 @@ func Body(event any) ([]byte, error) {
 	return out, nil
 }
 
-// Sign returns the signature over the id, the time and the body, as Standard Webhooks has it: who has an old
-// request cannot send it again later.
+// Sign returns the Standard Webhooks signature of the ID, timestamp and body. The timestamp
+// prevents replay.
 func Sign(secret, id string, seconds int64, body []byte) string {
 	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix))
 	if err != nil {
@@ -67,7 +67,7 @@ func Sign(secret, id string, seconds int64, body []byte) string {
 	return "v1," + base64.StdEncoding.EncodeToString(m.Sum(nil))
 }
 
-// signPlain is what receivers check that were written for Voucherify: the body alone.
+// signPlain returns the Voucherify signature, which covers only the body.
 func signPlain(secret string, body []byte) string {
 	m := hmac.New(sha256.New, []byte(secret))
 	m.Write(body)

@@ -2,7 +2,8 @@ package wire
 
 import "strings"
 
-// CurrencyOf is the code of a currency that people write as €, Ft or Euro, and a text of another meaning in capitals.
+// CurrencyOf returns the currency code for a symbol or name such as €, Ft or Euro. Other input is
+// returned in upper case.
 func CurrencyOf(cell string) string {
 	cell = strings.TrimSpace(cell)
 	if only := currenciesOf(cell); len(only) == len("EUR") {
@@ -11,8 +12,8 @@ func CurrencyOf(cell string) string {
 	return strings.ToUpper(cell)
 }
 
-// MajorAmount reads money as people write it, 12.50, 12,50 or €1,250.00, in the smallest unit of its currency. wrong
-// says why it has no single meaning.
+// MajorAmount parses an amount in major units (12.50, 12,50, €1,250.00) and returns it in minor
+// units. The string describes why the input is invalid or ambiguous.
 func MajorAmount(cell, currency string) (amount int64, wrong string) {
 	f, wrong := parseFigure(cell)
 	if wrong != "" {
@@ -27,8 +28,8 @@ func MajorAmount(cell, currency string) (amount int64, wrong string) {
 	return u.money(&f, currency)
 }
 
-// ColumnUnit parts the name of a column from the unit of its cells, as it was written: Total (EUR), Discount %. cents says that
-// money is in the smallest unit: Total in cents.
+// ColumnUnit splits a header such as "Total (EUR)" or "Discount %" into its name and unit. cents
+// reports minor units, as in "Total in cents".
 func ColumnUnit(header string) (name, unit string, cents bool) {
 	name, unit = plainHeader(header)
 	said, cents := withoutCentWords(words(name))

@@ -110,7 +110,7 @@ func (w *writer) optRaw(name string, v Raw) {
 	}
 }
 
-// key is name for one that is no constant of this package.
+// key is like name but escapes its argument.
 func (w *writer) key(name string) {
 	w.comma()
 	w.buf = append(appendString(w.buf, name), ':')

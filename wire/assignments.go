@@ -1,7 +1,7 @@
 package wire
 
-// Assignments is the list of validation rules of a campaign, a voucher or a tier; each element
-// is a RuleAssignment. Strict clients require the list where it is empty, too.
+// Assignments lists the RuleAssignments of a campaign, voucher or tier. Strict clients require it
+// even when empty.
 type Assignments struct {
 	Object  string `json:"object"`   // list
 	DataRef string `json:"data_ref"` // data

@@ -12,7 +12,7 @@ const (
 const (
 	OperationSuccess = "SUCCESS"
 	OperationFailed  = "FAILED"
-	OperationUnknown = "UNKNOWN" // as long as the job runs
+	OperationUnknown = "UNKNOWN" // still running
 )
 
 // Types of jobs.
@@ -33,35 +33,36 @@ const (
 	AsyncVouchersUpdate    = "VOUCHERS.BULK_UPDATE"
 	AsyncVouchersMetadata  = "VOUCHERS.METADATA_UPDATE"
 
-	// AsyncCampaignDelete and AsyncVouchersUndo are how deletions are stored. Answers have
-	// AsyncVouchersDelete, which is in the list of types that clients know.
+	// AsyncCampaignDelete and AsyncVouchersUndo are stored job types. Responses report them as
+	// AsyncVouchersDelete, which clients recognize.
 	AsyncCampaignDelete = "CAMPAIGN.DELETE"
 	AsyncVouchersUndo   = "VOUCHERS.UNDO"
 
-	// AsyncVouchersMatching and its like are changes of all codes that match, which answers have as
-	// AsyncVouchersUpdate and AsyncVouchersDelete.
+	// AsyncVouchersMatching and AsyncVouchersMatchingDelete change all codes matching a filter.
+	// Responses report them as AsyncVouchersUpdate and AsyncVouchersDelete.
 	AsyncVouchersMatching       = "VOUCHERS.MATCHING"
 	AsyncVouchersMatchingDelete = "VOUCHERS.MATCHING_DELETE"
 
-	// AsyncHistoryImport brings along the orders and redemptions of another system. Answers have AsyncOrdersImport.
+	// AsyncHistoryImport imports orders and redemptions from another system. Responses report it as
+	// AsyncOrdersImport.
 	AsyncHistoryImport = "HISTORY.IMPORT"
 )
 
-// Accepted is the 202 answer of a request that became a job.
+// Accepted is the 202 response to a request that started a job. All fields but AsyncActionID are
+// Scrip extensions. Slices are held by pointer to keep the type comparable.
 type Accepted struct {
 	AsyncActionID string `json:"async_action_id"`
-	// Replayed is ours: the request had been accepted before, and the job is that one.
+	// Replayed reports that the job was started by an earlier, identical request.
 	Replayed bool `json:"replayed,omitempty"`
-	// MetadataColumns are ours: the columns of an imported CSV file that are kept as metadata;
-	// nil for none. A pointer, since programs compare values of this type.
+	// MetadataColumns lists the CSV columns imported as metadata, or is nil.
 	MetadataColumns *[]string `json:"metadata_columns,omitempty"`
-	// Notes are ours: how an imported file was read, where that is not plain.
+	// Notes explain how an imported file was interpreted.
 	Notes *[]string `json:"notes,omitempty"`
-	// Campaigns are ours: those that an import has made for its codes.
+	// Campaigns lists the campaigns created by an import.
 	Campaigns *[]CampaignMade `json:"campaigns,omitempty"`
-	// Questions are ours: what is open about an imported file. A pointer, as above.
+	// Questions lists the unanswered questions about an imported file.
 	Questions *[]ImportQuestion `json:"questions,omitempty"`
-	// Warning is ours: the codes are short for their number.
+	// Warning is set if the codes are too short for their count.
 	Warning string `json:"warning,omitempty"`
 }
 
@@ -71,32 +72,35 @@ type CampaignMade struct {
 	Name string `json:"name"`
 }
 
-// AsyncAction is a job and how far it is.
+// AsyncAction is a job and its progress.
 type AsyncAction struct {
 	ID     string `json:"id"`
 	Type   string `json:"type"`
 	Status string `json:"status"`
-	// OperationStatus says how the job ended.
+	// OperationStatus is the job's outcome.
 	OperationStatus string `json:"operation_status"`
-	// Progress is the done part in percent, from what is applied.
+	// Progress is the percentage of work applied.
 	Progress int64 `json:"progress"`
 	// ProcessingTime is in milliseconds since the job began.
 	ProcessingTime int64 `json:"processing_time"`
-	// WaitsFor is ours: what keeps a job from going on, such as a full disk.
+	// WaitsFor describes what blocks the job, such as a full disk. Scrip extension.
 	WaitsFor string `json:"waits_for,omitempty"`
-	// CancelledAt is ours: when somebody cancelled the job. It is FAILED a moment later, unless nothing was left to do.
+	// CancelledAt is when the job was cancelled. It becomes FAILED shortly after, unless no work
+	// remained. Scrip extension.
 	CancelledAt Time `json:"cancelled_at,omitzero"`
-	// CanUndo is ours: POST /v1/async-actions/{id}/undo takes back what the job has done.
+	// CanUndo reports whether POST /v1/async-actions/{id}/undo can revert the job. Scrip extension.
 	CanUndo bool `json:"can_undo,omitempty"`
-	// Questions are ours: what nobody had answered about the file of an import. A pointer, since programs compare values of this type.
+	// Questions lists unanswered import questions. The pointer keeps the type comparable. Scrip
+	// extension.
 	Questions *[]ImportQuestion `json:"questions,omitempty"`
-	// File is ours: what tells an import of codes from others.
+	// File identifies the file of a code import. Scrip extension.
 	File *ImportedFile `json:"file,omitempty"`
-	// UndoneAt is ours: when a job that took back this one's codes was done.
+	// UndoneAt is when the undo job finished. Scrip extension.
 	UndoneAt Time `json:"undone_at,omitzero"`
-	// PINsUntil is ours: until then GET /v1/async-actions/{id}/pins.csv has the PINs that the job has drawn.
+	// PINsUntil is when the generated PINs at GET /v1/async-actions/{id}/pins.csv expire. Scrip
+	// extension.
 	PINsUntil Time `json:"pins_until,omitzero"`
-	// Campaign is ours: the name of the campaign that the job is about. It has none if there are several.
+	// Campaign names the job's campaign. It is empty if there are several. Scrip extension.
 	Campaign  string       `json:"campaign,omitempty"`
 	Result    *AsyncResult `json:"result,omitempty"`
 	CreatedAt Time         `json:"created_at"`
@@ -104,16 +108,16 @@ type AsyncAction struct {
 	Object    string       `json:"object"` // async_action
 }
 
-// ImportedFile is what a job keeps of its file of codes.
+// ImportedFile summarizes the file of a code import.
 type ImportedFile struct {
 	Name      string           `json:"name,omitempty"`
 	Code      string           `json:"code,omitempty"` // the first one
 	Differing *ImportDiffering `json:"differing,omitempty"`
-	// Losses are the conditions that codes came without. Their rows have a line and a code.
+	// Losses lists conditions dropped by the import. Each row has a line and a code.
 	Losses []ImportLoss `json:"losses,omitempty"`
 }
 
-// AsyncResult counts what a job did: requested = done + failed once it is over.
+// AsyncResult holds a job's counts. Once it finishes, requested = done + failed.
 type AsyncResult struct {
 	Message     string     `json:"message,omitempty"`
 	Requested   Opt[int64] `json:"requested_count,omitzero"`
@@ -121,19 +125,18 @@ type AsyncResult struct {
 	FailedCount int64      `json:"failed_count"`
 	// Failed is never nil: the SDKs' type has it in every result.
 	Failed []AsyncFailure `json:"failed"`
-	// FailedTruncated is ours: Failed shows only the first of them.
+	// FailedTruncated reports that Failed holds only the first failures. Scrip extension.
 	FailedTruncated bool `json:"failed_truncated,omitempty"`
 }
 
-// AsyncFailure is one row that was not done.
+// AsyncFailure describes a failed row.
 type AsyncFailure struct {
 	Code   string `json:"code,omitempty"`
 	Row    int64  `json:"row,omitempty"`
 	Reason string `json:"reason"`
 }
 
-// MetadataChange is the body of POST /v1/customers/metadata/async and of its like: each of the
-// objects gets the metadata.
+// MetadataChange is the body of bulk metadata updates such as POST /v1/customers/metadata/async.
 type MetadataChange struct {
 	SourceIDs []string `json:"source_ids,omitempty" max:"255" most:"100000"` // of customers and products
 	Codes     []string `json:"codes,omitempty" max:"1024" most:"100000"`     // of vouchers

@@ -2,14 +2,14 @@ package wire
 
 import "encoding/json"
 
-// AuditEntry is a change that somebody has made. Ours.
+// AuditEntry records one change. Scrip extension.
 type AuditEntry struct {
-	ID        string `json:"id"` // its number: no entry is missing between two
+	ID        string `json:"id"` // gapless sequence number
 	CreatedAt Time   `json:"created_at"`
-	// By is who: the e-mail address of a member of the team, or the name of a key.
+	// By is the actor: a team member's email address or a key's name.
 	By     string `json:"by,omitempty"`
 	ByType string `json:"by_type"` // staff, key or server
-	// Event is what happened, as in campaign.updated, to the object ResourceID.
+	// Event is the action on ResourceID, such as campaign.updated.
 	Event        string        `json:"event"`
 	ResourceID   string        `json:"resource_id"`
 	ResourceName string        `json:"resource_name,omitempty"`
@@ -17,16 +17,17 @@ type AuditEntry struct {
 	Object       string        `json:"object"` // audit_entry
 }
 
-// AuditChange is what became of a field, in the words of the API: a text, a number, true or false. Of customers only the names of fields are kept.
+// AuditChange holds a field's old and new API values: strings, numbers or booleans. For customers
+// only the field name is stored.
 type AuditChange struct {
 	Field  string          `json:"field"`
 	Before json.RawMessage `json:"before,omitempty"`
 	After  json.RawMessage `json:"after,omitempty"`
-	// Currency says that both are money, in its smallest unit.
+	// Currency is set if the values are amounts in minor units.
 	Currency string `json:"currency,omitempty"`
 }
 
-// Who may have made a change.
+// Values of AuditEntry.ByType.
 const (
 	AuditByStaff  = "staff"
 	AuditByKey    = "key"

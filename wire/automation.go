@@ -1,6 +1,6 @@
 package wire
 
-// Kinds of automations: the names of their fields, and of their events behind EventOfAutomation.
+// Automation kinds. Each is a field name and, prefixed with EventOfAutomation, an event type.
 const (
 	AutomationBirthday    = "birthday"
 	AutomationAfterOrder  = "after_order"
@@ -11,15 +11,16 @@ const (
 	AutomationBudget      = "budget"
 )
 
-// Automations are what happens by itself in a project. A kind that is null is off. Ours.
+// Automations holds a project's automation settings. A null kind is disabled. Scrip extension.
 type Automations struct {
-	// Consent is the one that customers give to such messages, and take back by their link.
+	// Consent names the consent these messages require. Customers withdraw it by link.
 	Consent Nullable `json:"consent"`
-	// MessagesAnHour bounds all kinds together.
+	// MessagesAnHour is the rate limit across all kinds.
 	MessagesAnHour int64 `json:"messages_an_hour"`
-	// Hour is when, by the clocks of the project, birthdays, absences and ends are looked for each day.
+	// Hour is the hour, in the project's time zone, of the daily scan for birthdays, absences and
+	// expirations.
 	Hour int64 `json:"hour"`
-	// Language is that of mails to whom metadata.language names none.
+	// Language is the email language for customers without metadata.language.
 	Language string `json:"language"`
 
 	Birthday    *Automation `json:"birthday"`
@@ -32,19 +33,20 @@ type Automations struct {
 	Object      string      `json:"object"` // automations
 }
 
-// Automation is a kind that is switched on.
+// Automation is an enabled automation.
 type Automation struct {
-	Campaign string `json:"campaign,omitempty"` // the id of the one whose codes it gives
+	Campaign string `json:"campaign,omitempty"` // ID of the campaign that supplies the codes
 	Days     int64  `json:"days"`
 	Channel  string `json:"channel"`
-	// Since is when it was switched on: nothing of before is due.
+	// Since is when it was enabled. Earlier events do not trigger it.
 	Since Time `json:"since"`
-	// Error says why a customer got no code, the last time that one got none.
+	// Error is the most recent reason a customer received no code.
 	Error   string `json:"error,omitempty"`
 	ErrorAt Time   `json:"error_at,omitzero"`
 }
 
-// AutomationsUpdate is the body of PUT /v1/automations. What is absent stays, and null switches a kind off.
+// AutomationsUpdate is the body of PUT /v1/automations. Absent fields are unchanged; null disables
+// a kind.
 type AutomationsUpdate struct {
 	Consent        string     `json:"consent,omitempty" max:"255"`
 	MessagesAnHour Opt[int64] `json:"messages_an_hour,omitzero"`
@@ -60,10 +62,10 @@ type AutomationsUpdate struct {
 	Budget      Opt[AutomationPut] `json:"budget,omitzero" null:"keep"`
 }
 
-// AutomationPut says all of one kind.
+// AutomationPut replaces the settings of one automation.
 type AutomationPut struct {
-	Campaign string `json:"campaign,omitempty" max:"255"` // by its id or name
-	// Days are those after the order, without an order, or before the last day.
+	Campaign string `json:"campaign,omitempty" max:"255"` // ID or name
+	// Days counts days after the order, without an order, or before the last valid day.
 	Days    int64  `json:"days,omitempty"`
 	Channel string `json:"channel,omitempty" enum:"mail,event"` // mail when absent
 }

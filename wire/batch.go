@@ -1,23 +1,21 @@
 package wire
 
-// BatchResponse is the answer of POST /v1/redemptions/batch: one result for
-// each item, in order.
+// BatchResponse is the response to POST /v1/redemptions/batch, with one result per item, in order.
 type BatchResponse struct {
 	Results []BatchResult `json:"results"`
 }
 
-// BatchResult is the status that the item would have had alone, and either the
-// redemption or the error.
+// BatchResult holds an item's HTTP status and its redemption or error.
 type BatchResult struct {
 	Status     int         `json:"status"`
 	Redemption *Redemption `json:"redemption,omitempty"`
 	Error      *Error      `json:"error,omitempty"`
 }
 
-// AppendJSON appends the answer.
+// AppendJSON appends the JSON encoding to dst.
 func (a *BatchResponse) AppendJSON(dst []byte) []byte { return a.append(dst, false) }
 
-// AppendMinimal appends what "Prefer: return=minimal" asks for.
+// AppendMinimal appends the encoding for "Prefer: return=minimal".
 func (a *BatchResponse) AppendMinimal(dst []byte) []byte { return a.append(dst, true) }
 
 func (a *BatchResponse) append(dst []byte, minimal bool) []byte {
@@ -27,7 +25,7 @@ func (a *BatchResponse) append(dst []byte, minimal bool) []byte {
 	return a.appendResults(w, minimal)
 }
 
-// AppendMore appends more results to an answer that was written before.
+// AppendMore adds the results to the response already encoded in dst.
 func (a *BatchResponse) AppendMore(dst []byte, minimal bool) []byte {
 	return a.appendResults(writer{buf: dst[:len(dst)-len("]}")]}, minimal)
 }
@@ -58,29 +56,28 @@ func (a *BatchResponse) appendResults(w writer, minimal bool) []byte {
 	return w.buf
 }
 
-// BatchRequest is the body of POST /v1/redemptions/batch. Its items stand
-// alone: one that cannot be read has its own error and spoils no other.
+// BatchRequest is the body of POST /v1/redemptions/batch. An invalid item does not affect the
+// others.
 //
-// One value can be decoded into again and again and keeps its memory; it must not be
-// copied after Decode.
+// A BatchRequest reuses its memory across calls to Decode and must not be copied afterwards.
 type BatchRequest struct {
 	Redemptions []BatchItem
 
-	spans [][]byte // of the items in the body
-	next  int      // the first of them that is not decoded yet
+	spans [][]byte // raw items, aliasing the body
+	next  int      // first undecoded span
 }
 
-// BatchItem is one redeem body with its key, or what is wrong with it.
+// BatchItem is one redemption request of a batch, or its decoding error.
 type BatchItem struct {
 	RedeemRequest
-	// Invalid is set when this item could not be read; then the rest is not.
+	// Invalid is set if the item failed to decode. The other fields are then unset.
 	Invalid *FieldError
 }
 
 var batchFields = fieldNames{"redemptions"}
 
-// Decode reads a batch. The error is a *FieldError and concerns the batch as a
-// whole: no JSON, no list, too many items. The items alias body.
+// Decode decodes a batch. The items alias body. An error is a *FieldError for the whole batch:
+// invalid JSON, a missing list or too many items.
 func (b *BatchRequest) Decode(body []byte) error {
 	err := b.Begin(body)
 	if err == nil {
@@ -89,8 +86,8 @@ func (b *BatchRequest) Decode(body []byte) error {
 	return err
 }
 
-// Begin is Decode for who takes the items a part at a time, by Next: decoded, the lines of
-// their orders take many times of what they take in the body.
+// Begin starts incremental decoding with Next. This bounds memory, since decoded order lines are
+// many times larger than their JSON.
 func (b *BatchRequest) Begin(body []byte) error {
 	b.Redemptions, b.spans, b.next = b.Redemptions[:0], b.spans[:0], 0
 	var r reader
@@ -101,7 +98,7 @@ func (b *BatchRequest) Begin(body []byte) error {
 	for f.next() {
 		list := r.array(BatchMax)
 		for list.next() {
-			r.d.Next() // moves over white space, so that the span begins with the value
+			r.d.Next() // skip leading white space
 			span, err := r.d.Raw()
 			if err != nil {
 				list.done(syntaxErr())
@@ -120,8 +117,8 @@ func (b *BatchRequest) Begin(body []byte) error {
 	return nil
 }
 
-// Next puts the items that follow into Redemptions: at least one, and as many as have size
-// bytes together. False: there are no more.
+// Next decodes up to size bytes of items, and at least one, into Redemptions. It returns false when
+// none remain.
 func (b *BatchRequest) Next(size int) bool {
 	first := b.next
 	for b.next < len(b.spans) && (b.next == first || len(b.spans[b.next]) <= size) {
@@ -139,7 +136,7 @@ func (b *BatchRequest) Next(size int) bool {
 	return n > 0
 }
 
-// Left is the part of the items that Next has not brought yet, in bytes.
+// Left returns the size in bytes of the undecoded items.
 func (b *BatchRequest) Left() (n int) {
 	for _, span := range b.spans[b.next:] {
 		n += len(span)
@@ -147,21 +144,21 @@ func (b *BatchRequest) Left() (n int) {
 	return n
 }
 
-// A batch keeps memory for so much from one request to the next, since more is rare (P10). An
-// item takes about a kilobyte, and four more at these bounds.
+// Limits on memory retained between requests (P10). An item takes about 1 KB, plus 4 KB at these
+// limits.
 const (
 	batchKeptMax   = 256
-	batchKeptLines = 8 // of an item's order
+	batchKeptLines = 8 // order lines per item
 	batchKeptBytes = 1 << 10
 )
 
-// Reset empties b: nothing of the body is held any more.
+// Reset clears b and drops all references to the body.
 func (b *BatchRequest) Reset() {
 	if cap(b.Redemptions) > batchKeptMax {
 		*b = BatchRequest{}
 		return
 	}
-	b.Redemptions = b.Redemptions[:cap(b.Redemptions)] // an earlier part may have had more
+	b.Redemptions = b.Redemptions[:cap(b.Redemptions)] // an earlier chunk may have been longer
 	for i := range b.Redemptions {
 		it := &b.Redemptions[i]
 		if cap(it.order.Items) > batchKeptLines || cap(it.space) > batchKeptBytes || cap(it.Redeemables) > batchKeptLines {

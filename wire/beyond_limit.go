@@ -1,10 +1,10 @@
 package wire
 
-// Given is what a shop has taken off an order for one code, in minor units.
+// Given is the discount a shop already applied for one code, in minor units.
 type Given struct {
 	Amount int64 `json:"amount"`
-	// Items has the part of Amount for each item of the order, in their order. The rest is off what no item names. Without it
-	// Amount is shared as a discount is.
+	// Items holds each order item's share of Amount; the remainder applies to the unitemized part.
+	// If absent, Amount is allocated like a discount.
 	Items []int64 `json:"items,omitempty" most:"500"`
 }
 
@@ -42,25 +42,26 @@ const (
 	BeyondDone = "DONE"
 )
 
-// BeyondLimit is what a shop has given for a code, and what could not be redeemed afterwards. Ours.
+// BeyondLimit records a discount granted in an offline sale that could not be redeemed afterwards.
+// Scrip extension.
 type BeyondLimit struct {
 	ID            string `json:"id"`
 	Object        string `json:"object"` // sold_beyond_limit
 	OrderSourceID string `json:"order_source_id"`
 	// HasOrder is as in Refusal.
 	HasOrder bool `json:"has_order,omitempty"`
-	// Code is as the shop has named it: a code, or the id of a promotion tier, as RelatedObjectType says.
+	// Code is the code or promotion tier ID sent by the shop; see RelatedObjectType.
 	Code              string `json:"code"`
 	RelatedObjectType string `json:"related_object_type"`
 	Currency          string `json:"currency"`
-	// GivenAmount is all that the shop gave, and Amount the part of it that is no redemption.
+	// GivenAmount is the full discount granted. Amount is the part that was not redeemed.
 	GivenAmount int64 `json:"given_amount"`
 	Amount      int64 `json:"amount"`
-	// Key, Message and Details are those of the refusal, or of why the code was skipped.
+	// Key, Message and Details explain why the code was declined or skipped.
 	Key     string `json:"key"`
 	Message string `json:"message"`
 	Details string `json:"details,omitempty"`
-	// Status is BeyondDone once somebody has dealt with it.
+	// Status is BeyondDone once the entry has been reviewed.
 	Status    string `json:"status"`
 	SoldAt    Time   `json:"sold_at,omitzero"`
 	CreatedAt Time   `json:"created_at"`

@@ -5,9 +5,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
-// The bounds of a message (P10). The size of a body as a whole is bounded by
-// whoever reads it from the network, before anything here sees it. The reasons of
-// those that are the product's stand in coupon/limits.go.
+// Message limits (P10). The transport limits total body size before decoding. See coupon/limits.go
+// for the rationale of product limits.
 const (
 	IntMax          = coupon.IntMax
 	DepthMax        = coupon.JSONDepthMax
@@ -18,12 +17,12 @@ const (
 	KeyCharsMax     = coupon.IdempotencyKeyBytesMax
 	CSVLineBytesMax = coupon.CSVLineBytesMax
 
-	// IdentifiersMax is how many identifiers a request names, and IdentifierNameBytesMax
-	// how long such a name is: each may be looked up under every limit of a campaign.
+	// IdentifiersMax and IdentifierNameBytesMax limit a request's identifiers, each of which may be
+	// looked up for every campaign limit.
 	IdentifiersMax         = 8
 	IdentifierNameBytesMax = 64
 
-	// listMax is how many elements a list in a body may have where nothing else is said.
+	// listMax is the default maximum list length.
 	listMax = 500
 
 	// TextBytesMax bounds names, reasons and other free text of a request.

@@ -8,28 +8,30 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// HeaderBranch is how a server says for which branch it asks: by its id or source id. That of a till is known.
+// HeaderBranch carries the ID or source ID of the caller's store. A till's store is implied.
 const HeaderBranch = "X-Scrip-Branch"
 
-// Branch is a store of the shop. Ours.
+// Branch is a store. Scrip extension.
 type Branch struct {
 	ID       string `json:"id"`
 	Object   string `json:"object"` // branch
 	SourceID string `json:"source_id,omitempty"`
 	Name     string `json:"name"`
-	// Active is false for one that is closed: nothing is redeemed or sold there.
+	// Active is false for a closed store, which cannot redeem or sell.
 	Active    bool `json:"active"`
 	CreatedAt Time `json:"created_at"`
 }
 
-// BranchPut is the body of POST /v1/branches and of PUT /v1/branches/{id}. What is absent stays.
+// BranchPut is the body of POST /v1/branches and PUT /v1/branches/{id}. Absent fields are
+// unchanged.
 type BranchPut struct {
 	SourceID string    `json:"source_id,omitempty" max:"255"`
 	Name     string    `json:"name,omitempty" max:"100"`
 	Active   Opt[bool] `json:"active,omitzero"`
 }
 
-// Till is a checkout of a branch. Whoever asks with one of its keys, or is one of its cashiers, is at it. Ours.
+// Till is a register in a store. Requests by its keys or cashiers are attributed to it. Scrip
+// extension.
 type Till struct {
 	ID        string   `json:"id"`
 	Object    string   `json:"object"` // till
@@ -42,7 +44,8 @@ type Till struct {
 	CreatedAt Time     `json:"created_at"`
 }
 
-// TillPut is the body of POST /v1/tills and of PUT /v1/tills/{id}. What is absent stays; a list is replaced as a whole.
+// TillPut is the body of POST /v1/tills and PUT /v1/tills/{id}. Absent fields are unchanged; lists
+// are replaced.
 type TillPut struct {
 	SourceID  string        `json:"source_id,omitempty" max:"255"`
 	Name      string        `json:"name,omitempty" max:"100"`
@@ -52,24 +55,24 @@ type TillPut struct {
 	Active    Opt[bool]     `json:"active,omitzero"`
 }
 
-// BranchBudget is what a branch has taken of a campaign's limits with ScopePerBranch. Without BranchID it is of all that
-// was redeemed in no branch.
+// BranchBudget is a store's usage of a campaign's ScopePerBranch limits. An empty BranchID covers
+// redemptions outside any store.
 type BranchBudget struct {
 	BranchID string       `json:"branch_id,omitempty"`
 	Branch   string       `json:"branch,omitempty"`
 	Limits   []LimitUsage `json:"limits"`
 }
 
-// DaySums is the answer of GET /v1/day-sums: what was redeemed, sold and undone on a day of the project's time zone.
-// In each currency the tills sum up to their branch, and the branches to the total.
+// DaySums is the response to GET /v1/day-sums: redemptions, sales and reversals for one day in the
+// project's time zone. Per currency, tills add up to their branch, and branches to the total.
 type DaySums struct {
 	Object string `json:"object"` // day_sums
 	Date   string `json:"date"`
 	From   Time   `json:"from"`
 	To     Time   `json:"to"`
-	// AsOf is the instant up to which nothing is missing. Once it has reached To, the numbers never change.
+	// AsOf is the time up to which the data is complete. The totals are final once it reaches To.
 	AsOf Time `json:"as_of"`
-	// Till and Branch name where the caller is, in the answer of GET /v1/till/day. That has this till alone.
+	// Till and Branch name the caller's location in GET /v1/till/day, which covers only that till.
 	Till   string `json:"till,omitempty"`
 	Branch string `json:"branch,omitempty"`
 
@@ -78,8 +81,8 @@ type DaySums struct {
 	Tills    []DayRow `json:"tills"`
 }
 
-// DayRow are sums in minor units of one currency. Among branches a row without BranchID is of no branch; among tills one
-// without TillID is of no till. Names are those of today.
+// DayRow holds totals in minor units of one currency. An empty BranchID among branches, or TillID
+// among tills, covers unattributed activity. Names are the current ones.
 type DayRow struct {
 	BranchID string `json:"branch_id,omitempty"`
 	Branch   string `json:"branch,omitempty"`
@@ -92,7 +95,7 @@ type DayRow struct {
 	GiftAmount     int64 `json:"gift_amount"` // paid by cards
 	CardsSold      int64 `json:"cards_sold"`
 	SoldAmount     int64 `json:"sold_amount"`
-	// What was undone here on this day, wherever and whenever it was done.
+	// Reversals made here on this day, regardless of the original's place and date.
 	Rollbacks          int64 `json:"rollbacks"`
 	DiscountAmountBack int64 `json:"discount_back_amount"`
 	GiftAmountBack     int64 `json:"gift_back_amount"`
@@ -100,7 +103,6 @@ type DayRow struct {
 	CanceledAmount     int64 `json:"canceled_amount"`
 }
 
-// dayFigure is a number of a row.
 type dayFigure struct {
 	column  string
 	isMoney bool
@@ -114,7 +116,7 @@ func (r *DayRow) figures() [10]dayFigure {
 		{"Cards Canceled", false, &r.CardsCanceled}, {"Canceled For", true, &r.CanceledAmount}}
 }
 
-// Add adds the numbers of another row.
+// Add adds the totals of o to r.
 func (r *DayRow) Add(o *DayRow) {
 	from := o.figures()
 	for i, f := range r.figures() {
@@ -122,7 +124,7 @@ func (r *DayRow) Add(o *DayRow) {
 	}
 }
 
-// WriteCSV writes all rows, with amounts in the units of their currency. The first column says of what a row is the sum.
+// WriteCSV writes all rows, with amounts in major units. The first column is the aggregation level.
 func (d *DaySums) WriteCSV(w io.Writer) error {
 	rows := [][]string{{"Sum Of", "Date", "Branch Id", "Branch", "Till Id", "Till", "Currency"}}
 	for _, f := range new(DayRow).figures() {

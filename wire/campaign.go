@@ -1,6 +1,6 @@
 package wire
 
-// Kinds of campaigns, and how their codes come to be.
+// Values of Campaign.CampaignType and Campaign.Type.
 const (
 	CampaignDiscountCoupons = "DISCOUNT_COUPONS"
 	CampaignGiftVouchers    = "GIFT_VOUCHERS"
@@ -41,7 +41,7 @@ type Campaign struct {
 	Voucher                  *CampaignVoucher `json:"voucher,omitempty"`
 	Promotion                *CampaignTiers   `json:"promotion,omitempty"`
 	VouchersCount            int64            `json:"vouchers_count"`
-	// CodesWarning is ours: the codes are short for their number.
+	// CodesWarning is set if the codes are too short for their count. Scrip extension.
 	CodesWarning             string       `json:"codes_warning,omitempty"`
 	Protected                bool         `json:"protected"`
 	CreationStatus           string       `json:"creation_status"`
@@ -51,20 +51,21 @@ type Campaign struct {
 	Schedule
 	// ActivityDurationAfterPublishing is how long a code lasts after its publication.
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty"`
-	// ReferralProgram is that of a campaign of the type REFERRAL_PROGRAM.
+	// ReferralProgram is set for REFERRAL_PROGRAM campaigns.
 	ReferralProgram *ReferralProgram `json:"referral_program,omitempty"`
-	// TiersExpiration is that of a loyalty program; without it a member is in the tier of her balance.
+	// TiersExpiration applies to loyalty programs. If nil, a member's tier follows their balance.
 	TiersExpiration *TiersExpiration `json:"loyalty_tiers_expiration,omitempty"`
-	// AsyncActionID is ours: the job that makes the codes.
+	// AsyncActionID identifies the code generation job. Scrip extension.
 	AsyncActionID string `json:"async_action_id,omitempty"`
 	CreatedAt     Time   `json:"created_at"`
 	UpdatedAt     Time   `json:"updated_at,omitzero"`
 	Object        string `json:"object"` // campaign
-	// Notices are ours: what a change means for what was redeemed before, and what still stands against a redemption.
+	// Notices describe a change's effect on earlier redemptions, and anything still blocking
+	// redemption. Scrip extension.
 	Notices []string `json:"notices,omitempty"`
 }
 
-// CampaignVoucher is what every code of a campaign gives.
+// CampaignVoucher is the template for a campaign's codes.
 type CampaignVoucher struct {
 	Type        string          `json:"type" enum:"DISCOUNT_VOUCHER,GIFT_VOUCHER,LOYALTY_CARD" later:"LUCKY_DRAW"`
 	Discount    *Discount       `json:"discount,omitempty"`
@@ -74,10 +75,10 @@ type CampaignVoucher struct {
 	CodeConfig  *CodeConfig     `json:"code_config,omitempty"`
 	// IsReferralCode is true in a campaign of the type REFERRAL_PROGRAM, and only there.
 	IsReferralCode Opt[bool] `json:"is_referral_code,omitzero"`
-	// HolderOnly is ours: only the customer that a code is allocated to may
-	// redeem it; a code without a holder cannot be redeemed.
+	// HolderOnly restricts redemption to the code's owner; an unassigned code cannot be redeemed.
+	// Scrip extension.
 	HolderOnly Opt[bool] `json:"holder_only,omitzero"`
-	// StartDate and ExpirationDate repeat those of the campaign, as some answers have them.
+	// StartDate and ExpirationDate repeat the campaign's dates in some responses.
 	StartDate      Time `json:"start_date,omitzero" day:"whole"`
 	ExpirationDate Time `json:"expiration_date,omitzero" day:"whole"`
 }
@@ -95,25 +96,25 @@ type CampaignCreate struct {
 	Active         Opt[bool]        `json:"active,omitzero"`
 	VouchersCount  Opt[int64]       `json:"vouchers_count,omitzero"`
 	Voucher        *CampaignVoucher `json:"voucher,omitempty"`
-	// Promotion has the first tiers of a campaign of the type PROMOTION.
+	// Promotion holds the initial tiers of a PROMOTION campaign.
 	Promotion *PromotionTiers `json:"promotion,omitempty"`
 	Metadata  Raw             `json:"metadata,omitempty"`
 	// ValidationRules has the id of a validation rule that redemptions must meet.
 	ValidationRules []string `json:"validation_rules,omitempty" max:"255"`
-	// Draft is ours: the campaign redeems in dry only, until it is enabled.
+	// Draft allows only dry runs until the campaign is enabled. Scrip extension.
 	Draft Opt[bool] `json:"draft,omitzero"`
 	CampaignTerms
 	Schedule
-	// JoinOnce: a customer gets one code of the campaign, and always the same.
+	// JoinOnce limits each customer to one code, which later publications return again.
 	JoinOnce bool `json:"join_once,omitempty"`
-	// UseVoucherMetadataSchema has Metadata meet the schema of vouchers, not that of campaigns. It is read with
-	// DefaultsVoucherify alone, where it is true unless it is said.
+	// UseVoucherMetadataSchema validates Metadata against the voucher schema instead of the
+	// campaign schema. It applies only with DefaultsVoucherify, and then defaults to true.
 	UseVoucherMetadataSchema Opt[bool] `json:"use_voucher_metadata_schema,omitzero"`
-	// AutoJoin gives a card of a loyalty program to a customer who earns points in it and has none.
+	// AutoJoin issues a loyalty card to a customer who earns points without one.
 	AutoJoin        bool             `json:"auto_join,omitempty"`
 	TiersExpiration *TiersExpiration `json:"loyalty_tiers_expiration,omitempty"`
-	// ActivityDurationAfterPublishing is an ISO 8601 duration, as P7D: how long a code lasts
-	// after it was published.
+	// ActivityDurationAfterPublishing is a code's lifetime after publication, as an ISO 8601
+	// duration such as P7D.
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty" max:"64"`
 	// ReferralProgram is for a campaign of the type REFERRAL_PROGRAM.
 	ReferralProgram *ReferralProgram `json:"referral_program,omitempty"`
@@ -121,33 +122,32 @@ type CampaignCreate struct {
 	IgnoredLimit string `json:"-"`
 }
 
-// CampaignTerms are ours: what a campaign says of limits and reservations.
+// CampaignTerms holds a campaign's limit and reservation settings. Scrip extension.
 type CampaignTerms struct {
 	Limits []CampaignLimit `json:"limits,omitempty"`
-	// TimeZone is an IANA name, by whose clocks the days, weeks and months of limits
-	// are counted; absent means the project's.
+	// TimeZone is the IANA zone for limit periods. It defaults to the project's.
 	TimeZone string `json:"time_zone,omitempty" max:"64"`
-	// SessionTTLMax is how many seconds a session lasts at most, and without a ttl of
-	// its own; absent means a quarter of an hour.
+	// SessionTTLMax is the maximum and default session TTL in seconds. It defaults to 15 minutes.
 	SessionTTLMax Opt[int64] `json:"session_ttl_max,omitzero"`
-	// PublicCodes says that the codes are no secret: public keys learn why one is refused.
+	// PublicCodes marks the codes as not secret, so public keys receive decline reasons.
 	PublicCodes Opt[bool] `json:"public_codes,omitzero"`
-	// Claimable says that customers may take a code for themselves, on their own page: one each.
+	// Claimable lets each customer claim one code in the customer portal.
 	Claimable Opt[bool] `json:"claimable,omitzero"`
-	// AskPIN says when cards that have a PIN need it; absent means AskPINTyped.
+	// AskPIN controls when a card's PIN is required. It defaults to AskPINTyped.
 	AskPIN string `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
-	// BranchIDs are the branches in which its codes hold; absent means everywhere.
+	// BranchIDs restricts the codes to these stores, if set.
 	BranchIDs []string `json:"branch_ids,omitempty" max:"255"`
-	// DisplayName is what customers call the campaign, and DisplayNames the same by the tags of languages, as de or pt-BR.
+	// DisplayName is the customer-facing name. DisplayNames maps language tags such as de or pt-BR
+	// to translations.
 	DisplayName  string `json:"display_name,omitempty"`
 	DisplayNames Raw    `json:"display_names,omitempty"`
-	// Exclusive says that no other discount applies beside one of this campaign. Gift cards and points still pay.
+	// Exclusive prevents stacking with other discounts. Gift cards and points still apply.
 	Exclusive Opt[bool] `json:"exclusive,omitzero"`
 }
 
-// When a card needs its PIN.
+// Values of CampaignTerms.AskPIN.
 const (
-	AskPINTyped  = "TYPED" // unless a server or a till says that it was scanned
+	AskPINTyped  = "TYPED" // unless a server or till reports a scan
 	AskPINAlways = "ALWAYS"
 	AskPINNever  = "NEVER"
 )
@@ -161,7 +161,7 @@ type CampaignUpdate struct {
 	ExpirationDate Opt[Time]   `json:"expiration_date,omitzero" null:"keep" day:"whole"`
 	Type           string      `json:"type,omitempty" enum:"STATIC,AUTO_UPDATE,STANDALONE"`
 	Metadata       Opt[Raw]    `json:"metadata,omitzero" null:"keep"`
-	// The terms are ours. Limits are replaced as a whole.
+	// The terms are Scrip extensions. Limits replaces the whole list.
 	Limits            Opt[[]CampaignLimit]   `json:"limits,omitzero" null:"keep"`
 	TimeZone          Opt[string]            `json:"time_zone,omitzero" null:"keep" max:"64"`
 	SessionTTLMax     Opt[int64]             `json:"session_ttl_max,omitzero" null:"keep"`
@@ -180,33 +180,31 @@ type CampaignUpdate struct {
 	Exclusive         Opt[bool]              `json:"exclusive,omitzero" null:"keep"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
-	// ValidationRules has the ids of the validation rules that the campaign follows from now on.
+	// ValidationRules replaces the campaign's validation rule IDs.
 	ValidationRules Opt[[]string] `json:"validation_rules,omitzero" null:"keep" max:"255"`
-	// Voucher changes what the codes give, and how often: also those that were made before,
-	// where they have no discount or limit of their own. Cards keep what they were made with.
+	// Voucher changes the discount and usage limit, including for existing codes that do not
+	// override them. Cards keep their initial value.
 	Voucher *CampaignVoucher `json:"voucher,omitempty"`
-	// LoyaltyCard stands for that of Voucher, as the description of PUT /v1/loyalties/{id} has it.
+	// LoyaltyCard is an alias of Voucher.LoyaltyCard, as specified for PUT /v1/loyalties/{id}.
 	LoyaltyCard *LoyaltyCard `json:"loyalty_card,omitempty"`
-	// UpdatedAt and CreatedAt are what they are in a VoucherUpdate.
+	// UpdatedAt and CreatedAt behave as in VoucherUpdate.
 	UpdatedAt Opt[Time] `json:"updated_at,omitzero" copied:"true"`
 	CreatedAt Opt[Time] `json:"created_at,omitzero" copied:"true"`
-	// The fields below cannot be changed. They may be sent back as they were read; another
-	// value is refused.
+	// The fields below are immutable. They may be echoed back; a different value is rejected.
 	Name         string    `json:"name,omitempty"`
 	CampaignType string    `json:"campaign_type,omitempty"`
 	Active       Opt[bool] `json:"active,omitzero"`
-	// Promotion has the tiers, which have a path of their own.
-	Promotion Raw `json:"promotion,omitempty"`
-	// ReferralProgram is fixed, too.
+	// Promotion holds the tiers, which have their own endpoint.
+	Promotion       Raw              `json:"promotion,omitempty"`
 	ReferralProgram *ReferralProgram `json:"referral_program,omitempty"`
-	// ValidationAssignment is changed by the assignments of the validation rule.
+	// ValidationAssignment is changed through the validation rule's assignments.
 	ValidationAssignment *Assignments `json:"validation_rules_assignments,omitempty"`
 	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
 	IgnoredLimit string `json:"-"`
 }
 
-// GenerateRequest is the body of POST /v1/campaigns/{id}/vouchers and of
-// …/vouchers/{code}; what is absent is taken from the campaign.
+// GenerateRequest is the body of POST /v1/campaigns/{id}/vouchers and …/vouchers/{code}. Absent
+// fields default to the campaign's.
 type GenerateRequest struct {
 	CodeConfig     *CodeConfig     `json:"code_config,omitempty"`
 	Category       string          `json:"category,omitempty"`
@@ -220,49 +218,51 @@ type GenerateRequest struct {
 	Metadata       Raw             `json:"metadata,omitempty"`
 	HolderID       string          `json:"holder_id,omitempty"`
 	HolderOnly     Opt[bool]       `json:"holder_only,omitzero"`
-	// DrawPIN is ours: each code gets a PIN. Those of a job are in GET /v1/async-actions/{id}/pins.csv.
+	// DrawPIN generates a PIN for each code. A job's PINs are at GET
+	// /v1/async-actions/{id}/pins.csv. Scrip extension.
 	DrawPIN bool `json:"draw_pin,omitempty"`
 	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
 	IgnoredLimit string `json:"-"`
 }
 
-// CampaignSummary is the answer of GET /v1/campaigns/{id}/summary, from
-// maintained counters.
+// CampaignSummary is the response to GET /v1/campaigns/{id}/summary, from maintained counters.
 type CampaignSummary struct {
 	Object      string                  `json:"object"` // campaign_summary
 	CampaignID  string                  `json:"campaign_id"`
 	Name        string                  `json:"name"`
 	Vouchers    CampaignVoucherCounts   `json:"vouchers"`
 	Redemptions CampaignRedemptionCount `json:"redemptions"`
-	// Limits are those of ScopePerCampaign, with what is taken of them. Ours.
+	// Limits holds the usage of ScopePerCampaign limits. Scrip extension.
 	Limits []LimitUsage `json:"limits,omitempty"`
 	AsOf   Time         `json:"as_of"`
 }
 
-// CampaignLive is the answer of GET /v1/campaigns/{campaignId}/live: a sale as it goes. Ours.
+// CampaignLive holds the real-time statistics of GET /v1/campaigns/{campaignId}/live. Scrip
+// extension.
 type CampaignLive struct {
 	Summary *CampaignSummary `json:"summary"`
-	// CodeUses is how often all codes together can be used, if each has a limit and the node has counted them.
+	// CodeUses is the combined usage limit of all codes, if each has one and the node has counted
+	// them.
 	CodeUses *Allowance `json:"code_uses,omitempty"`
-	// RefusedSince is from when on Refused and Refusals count.
-	RefusedSince Time `json:"refused_since,omitzero"`
-	// LastRedeemedAt is when something was redeemed last.
+	// RefusedSince is the start of the window for Refused and Refusals.
+	RefusedSince   Time           `json:"refused_since,omitzero"`
 	LastRedeemedAt Time           `json:"last_redeemed_at,omitzero"`
 	Refused        int64          `json:"refused"`
 	Refusals       []RefusalCount `json:"refusals"` // by key, operation and cause
-	// Seconds are the last two minutes, the newest last; that one still goes on.
+	// Seconds covers the last two minutes, oldest first. The last entry is partial.
 	Seconds []LiveSecond `json:"seconds"`
-	// P99Microseconds is the time within which 99 of 100 redemptions of all campaigns were on disk
-	// in the last ten seconds.
+	// P99Microseconds is the p99 commit latency of redemptions across all campaigns in the last ten
+	// seconds.
 	P99Microseconds Opt[int64] `json:"p99_microseconds,omitzero"`
-	MissingNodes    []string   `json:"missing_nodes,omitempty"` // they did not say what they refused
-	AsOf            Time       `json:"as_of"`
-	Object          string     `json:"object"` // campaign_live
+	// nodes that did not report their declines
+	MissingNodes []string `json:"missing_nodes,omitempty"`
+	AsOf         Time     `json:"as_of"`
+	Object       string   `json:"object"` // campaign_live
 }
 
-// LiveSecond is what happened in a second.
+// LiveSecond holds the counts for one second.
 type LiveSecond struct {
-	Time     Time  `json:"time"` // its begin
+	Time     Time  `json:"time"` // start of the second
 	Redeemed int64 `json:"redeemed"`
 	Refused  int64 `json:"refused"`
 }
@@ -274,22 +274,23 @@ type CampaignVoucherCounts struct {
 	Disabled int64 `json:"disabled"`
 }
 
-// CampaignRedemptionCount counts and sums its redemptions, in minor units.
+// CampaignRedemptionCount holds a campaign's redemption counts and totals in minor units.
 type CampaignRedemptionCount struct {
 	Succeeded      int64 `json:"total_succeeded"`
 	RolledBack     int64 `json:"total_rolled_back"`
 	DiscountAmount int64 `json:"total_discount_amount"`
 	GiftAmount     int64 `json:"total_gift_amount"`
 	OrderAmount    int64 `json:"total_order_amount"`
-	// OtherGifts are ours: what cards in another currency than the campaign's paid. GiftAmount is in the campaign's.
+	// OtherGifts holds gift card spend in other currencies; GiftAmount is in the campaign's. Scrip
+	// extension.
 	OtherGifts *[]CurrencyAmount `json:"other_gift_amounts,omitempty"`
-	// Others is ours: how many orders are in another currency than the project's. Their amounts are in no sum.
+	// Others counts orders not in the project's currency, which the totals exclude. Scrip
+	// extension.
 	Others int64 `json:"other_currencies_count,omitempty"`
-	// Locked and LockedGiftAmount are what sessions have reserved, in none of the sums
-	// above.
+	// Locked and LockedGiftAmount are reserved by sessions and excluded from the totals above.
 	Locked           Opt[int64] `json:"total_locked,omitzero"`
 	LockedGiftAmount Opt[int64] `json:"total_locked_gift_amount,omitzero"`
-	// RedeemedPoints and LockedPoints are those of a loyalty program, of now.
+	// RedeemedPoints and LockedPoints are a loyalty program's current totals.
 	RedeemedPoints Opt[int64] `json:"total_redeemed_points,omitzero"`
 	LockedPoints   Opt[int64] `json:"total_locked_points,omitzero"`
 }

@@ -8,9 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// Raw is a JSON object in canonical form: keys sorted by their bytes, no white
-// space, one spelling for every string and for every exact integer. The empty
-// object is nil. As an answer's field it is written as it stands.
+// Raw is a canonical JSON object: keys sorted bytewise, no white space, and one encoding per string
+// and exact integer. The empty object is nil. It is written to responses verbatim.
 type Raw []byte
 
 func (v Raw) append(dst []byte) []byte {
@@ -40,12 +39,11 @@ func (v *Raw) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// Canonical appends the canonical form of one JSON value to dst (W7): object
-// keys sorted by their bytes, no white space, strings with the fewest escapes,
-// exact integers in plain digits. A number that is no exact integer keeps its
-// spelling: it is never computed with, only kept and compared. One that no double
-// can hold is refused, because clients could not read it back. The error is a
-// *FieldError. dst and raw must not overlap; nothing of raw is kept.
+// Canonical appends the canonical form of a JSON value to dst (W7): keys sorted bytewise, no white
+// space, minimal escapes, and exact integers in plain digits. Other numbers are only stored and
+// compared, so they are copied verbatim; those beyond float64 are rejected because clients could
+// not read them back. An error is a *FieldError. dst and raw must not overlap, and raw is not
+// retained.
 func Canonical(dst, raw []byte) ([]byte, error) {
 	var r reader
 	if err := r.start(raw); err != nil {
@@ -65,10 +63,8 @@ func Canonical(dst, raw []byte) ([]byte, error) {
 	return out, nil
 }
 
-// canonical works on one value that is known to be well-formed and within the
-// depth limit, white space around it allowed; so it only has to find where the
-// parts end. Each level walks its part again: the cost is the size times the
-// depth at most.
+// canonical requires a well-formed value within the depth limit, optionally surrounded by white
+// space. Each level rescans its contents, so the cost is O(size × depth).
 func canonical(dst, raw []byte) ([]byte, *FieldError) {
 	raw = raw[spaceEnd(raw, 0):]
 	switch raw[0] {
@@ -93,12 +89,12 @@ func canonical(dst, raw []byte) ([]byte, *FieldError) {
 
 type member struct{ key, value []byte }
 
-// appendMembers appends what the well-formed object raw has, as it stands there.
+// appendMembers appends the members of the well-formed object raw, in order.
 func appendMembers(dst []member, raw []byte) []member {
 	for i := spaceEnd(raw, 1); raw[i] != '}'; {
 		end := stringEnd(raw, i) + 1
 		key := unquote(raw[i:end])
-		i = spaceEnd(raw, spaceEnd(raw, end)+1) // over the colon
+		i = spaceEnd(raw, spaceEnd(raw, end)+1) // skip the colon
 		end = valueEnd(raw, i)
 		dst = append(dst, member{key, raw[i:end]})
 		if i = spaceEnd(raw, end); raw[i] == ',' {
@@ -109,7 +105,7 @@ func appendMembers(dst []member, raw []byte) []member {
 }
 
 func canonicalObject(dst, raw []byte) ([]byte, *FieldError) {
-	var few [16]member // most metadata has fewer keys, and then none is allocated
+	var few [16]member // avoids allocating for typical metadata
 	members := appendMembers(few[:0], raw)
 	slices.SortFunc(members, func(a, b member) int { return bytes.Compare(a.key, b.key) })
 	dst = append(dst, '{')
@@ -148,7 +144,7 @@ func canonicalArray(dst, raw []byte) ([]byte, *FieldError) {
 	return append(dst, ']'), nil
 }
 
-// spaceEnd returns the index of the first byte from i on that is no white space.
+// spaceEnd returns the index of the first non-space byte at or after i.
 func spaceEnd(b []byte, i int) int {
 	for i < len(b) && (b[i] == ' ' || b[i] == '\n' || b[i] == '\r' || b[i] == '\t') {
 		i++
@@ -170,7 +166,7 @@ func valueEnd(b []byte, i int) int {
 			depth++
 		case '}', ']':
 			if depth == 0 {
-				return i // the end of what a number or a word stands in
+				return i // end of the enclosing container
 			}
 			if depth--; depth == 0 {
 				return i + 1
@@ -184,11 +180,9 @@ func valueEnd(b []byte, i int) int {
 	return i
 }
 
-// indexed is an element's part of a path.
 func indexed(i int) string { return "[" + strconv.Itoa(i) + "]" }
 
-// unquote returns what a well-formed quoted string says. Without escapes it is
-// a part of quoted.
+// unquote decodes a well-formed JSON string. Without escapes, the result aliases quoted.
 func unquote(quoted []byte) []byte {
 	s := quoted[1 : len(quoted)-1]
 	if bytes.IndexByte(s, '\\') < 0 {
@@ -202,7 +196,7 @@ func unquote(quoted []byte) []byte {
 		}
 		if unit, ok := escapedUnit(s[i:]); ok {
 			i += 5
-			if utf16.IsSurrogate(unit) { // half of a pair, or reader.start had refused it
+			if utf16.IsSurrogate(unit) { // reader.start rejects unpaired surrogates
 				low, _ := escapedUnit(s[i+1:])
 				unit = utf16.DecodeRune(unit, low)
 				i += 6
@@ -229,5 +223,5 @@ func unescaped(c byte) byte {
 	case 't':
 		return '\t'
 	}
-	return c // a quote, a slash or a backslash stands for itself
+	return c // quote, slash or backslash
 }

@@ -5,45 +5,43 @@ import (
 	"slices"
 )
 
-// Most rows of a list differ by their codes alone: all of them give the same discount, for the same time. What the
-// other cells mean is found out once, and remembered for the rows that have the same.
+// Most rows of a file differ only in their code, so the other cells are parsed once and cached.
 
 const (
-	// alikeRowsMax and alikeBytesMax bound what is remembered to some 8 MB for each reading of a file.
+	// alikeRowsMax and alikeBytesMax limit the cache to about 8 MB per pass.
 	alikeRowsMax  = 4096
-	alikeBytesMax = 512 // of the cells of a row
+	alikeBytesMax = 512 // cell bytes per row
 )
 
-// alikeRow is what a row says besides its code. Nobody writes to what it points to: many rows share it.
+// alikeRow is a parsed row without its code. Its pointers are shared and read-only.
 type alikeRow struct {
 	VoucherImport
 	verdict
 }
 
-// verdict is what is known of a row once its cells are read.
+// verdict holds the findings from parsing a row.
 type verdict struct {
-	bare     bool // nothing stands beside the code
+	bare     bool // the row has only a code
 	gap      gap
 	zero     bool // its limit is 0
-	supposed bool // it is money off for its minus alone, or read from a phrase
+	supposed bool // inferred from a minus sign or a phrase
 	targeted bool // the discount is restricted to products or collections, or gives an item
 	strange  strange
-	rests    string   // as in csvRow
-	spent    csvAside // words beside a card's balance that say what was used
-	named    csvAside // words that may say whom a discount is for
-	leftOut  bool     // by an answer
-	no       string   // why the row is no code, if it is one at all and does not stand below the table
+	rests    string   // see csvRow.rests
+	spent    csvAside // text that may describe a card's spend
+	named    csvAside // text that may name the discount's owner
+	leftOut  bool     // skipped by an answer
+	no       string   // rejection reason, unless the row is a footer
 }
 
-// alikeRows remembers what rows said.
 type alikeRows struct {
-	rows map[string]*alikeRow // by all cells but the code
-	key  []byte               // of the row that is being read
-	open bool                 // it can be remembered
-	met  int                  // rows that were like an earlier one
+	rows map[string]*alikeRow // keyed by all cells except the code
+	key  []byte               // key of the current row
+	open bool
+	met  int
 }
 
-// newAlike returns nil for a file whose rows are not remembered: one that says its codes twice.
+// newAlike returns nil if rows cannot be cached, as when the file has two code columns.
 func (v *VoucherCSV) newAlike() *alikeRows {
 	if v.how == nil || slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.name == "code" && c.twin >= 0 }) {
 		return nil
@@ -51,11 +49,11 @@ func (v *VoucherCSV) newAlike() *alikeRows {
 	return new(alikeRows)
 }
 
-// find returns what an earlier row said that had the same cells but for the code; nil for none.
+// find returns the cached row that matches cells apart from the code, or nil.
 func (a *alikeRows) find(cells []string, code int) *alikeRow {
 	a.open = false
 	if len(a.rows) == alikeRowsMax && a.met < alikeRowsMax {
-		return nil // each row of the file is another one
+		return nil // the hit rate is too low
 	}
 	a.key = a.key[:0]
 	for i, cell := range cells {
@@ -75,7 +73,7 @@ func (a *alikeRows) find(cells []string, code int) *alikeRow {
 	return found
 }
 
-// add remembers the row that find has not found.
+// add caches the row that the last find missed.
 func (a *alikeRows) add(m *alikeRow) {
 	if a.rows == nil {
 		a.rows = make(map[string]*alikeRow)
@@ -83,7 +81,7 @@ func (a *alikeRows) add(m *alikeRow) {
 	a.rows[string(a.key)] = m
 }
 
-// like makes the row of an earlier one that had the same cells but for the code. known is false if there was none.
+// like fills out from the row cache and reports whether there was a hit.
 func (v *VoucherCSV) like(out *VoucherImport, cells []string) (says verdict, no string, known bool) {
 	if v.alike == nil || v.Corrected() || v.codeText == "" || len(v.codeText) > CodeBytesMax {
 		return says, "", false
@@ -97,7 +95,6 @@ func (v *VoucherCSV) like(out *VoucherImport, cells []string) (says verdict, no 
 	return found.verdict, v.settleCode(out), true
 }
 
-// remember keeps what a row said for those that are like it.
 func (v *VoucherCSV) remember(row *csvRow, says verdict) {
 	if v.alike == nil || !v.alike.open || v.Corrected() || says.no != "" {
 		return
@@ -108,7 +105,7 @@ func (v *VoucherCSV) remember(row *csvRow, says verdict) {
 	v.alike.add(m)
 }
 
-// blank is where the next row goes.
+// blank returns storage for the next row.
 func (v *VoucherCSV) blank() *VoucherImport {
 	if v.how == nil || !v.how.studying {
 		return take(&v.spare)
@@ -117,8 +114,8 @@ func (v *VoucherCSV) blank() *VoucherImport {
 	return &v.studied
 }
 
-// spareMax is how many values are made at once: it costs less than one after the other. All of them stay in memory for as
-// long as one of them is needed, which is no longer where rows are worked off in order.
+// spareMax is the allocation batch size. One live value pins its batch, which is harmless when rows
+// are consumed in order.
 const spareMax = 16
 
 func take[T any](spare *[]T) *T {
@@ -130,7 +127,7 @@ func take[T any](spare *[]T) *T {
 	return one
 }
 
-// keep copies what the next row would write over.
+// keep copies values that the next row would overwrite.
 func (v *VoucherCSV) keep(row *csvRow) {
 	if row.out.Gift == &row.gift {
 		gift := take(&v.gifts)

@@ -6,12 +6,11 @@ import (
 	"strings"
 )
 
-// BirthdateOf reads a birthdate as files have it, such as 31.12.1990, and returns it as rules and
-// segments read it: 1990-12-31; "" where the cell says that there is none. wrong is what to say of a
-// cell that is no date, or could be two.
+// BirthdateOf normalizes a birthdate such as 31.12.1990 to 1990-12-31, the form used by rules and
+// segments. A placeholder yields "". The second result describes invalid or ambiguous input.
 func BirthdateOf(cell string) (date, wrong string) { return BirthdateIn(cell, "") }
 
-// BirthdateIn is BirthdateOf in a list whose days have an order, such as DatesDMY; "" for none that is known.
+// BirthdateIn is like BirthdateOf with a date order such as DatesDMY, or "" if unknown.
 func BirthdateIn(cell, order string) (date, wrong string) {
 	const write = ": write it like 1990-12-31"
 	w, none, no := parseDate(cell)
@@ -35,11 +34,11 @@ func BirthdateIn(cell, order string) (date, wrong string) {
 	return fmt.Sprintf("%04d-%02d-%02d", d.year, d.month, d.day), ""
 }
 
-// Born is the date of birth as rules and segments read it: clients use two names for it, and write days as their country does.
+// Born returns Birthdate or Birthday, normalized for rules and segments.
 func (c *Customer) Born() string {
 	text := cmp.Or(c.Birthdate, c.Birthday)
 	if len(text) > 4 && text[4] == '-' {
-		return text // a day, or an instant that is a day by the project's clocks
+		return text // a date, or a timestamp to read in the project's time zone
 	}
 	if day, wrong := BirthdateOf(text); wrong == "" {
 		return day

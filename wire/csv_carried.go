@@ -5,9 +5,8 @@ import (
 	"strings"
 )
 
-// Columns that say what a code brings along; voucher_carried.go has the types.
+// Columns for a code's history in the previous system. See voucher_carried.go for the types.
 
-// carriedSetterOf is setterOf for them.
 func carriedSetterOf(name string) func(*csvRow, string) *FieldError {
 	switch name {
 	case "redeemed_quantity":
@@ -77,7 +76,7 @@ func csvCampaign(row *csvRow, cell string) *FieldError {
 	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.out.Campaign })(row, strings.TrimSpace(cell))
 }
 
-// csvCampaignTerms keeps a campaign as an export has it.
+// csvCampaignTerms stores the campaign JSON from an export.
 func csvCampaignTerms(row *csvRow, cell string) *FieldError {
 	if row.out.CampaignText = strings.TrimSpace(cell); !strings.HasPrefix(row.out.CampaignText, "{") {
 		return csvUnknown(false)(row, cell)
@@ -85,7 +84,7 @@ func csvCampaignTerms(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// csvSchedule reads when a code is open, as an export has it.
+// csvSchedule parses the schedule JSON from an export.
 func csvSchedule(row *csvRow, cell string) *FieldError {
 	if !strings.HasPrefix(strings.TrimSpace(cell), "{") {
 		return csvUnknown(false)(row, cell)
@@ -107,7 +106,7 @@ func csvOrigin(row *csvRow, cell string) *FieldError {
 	return unknownValue(cell, values)
 }
 
-// csvHasPIN is for the column by which an export says that a code has a PIN. Such a code is made only with one.
+// csvHasPIN parses an export's has_pin column. Such codes are imported only with a PIN.
 func csvHasPIN(row *csvRow, cell string) *FieldError {
 	var has Opt[bool]
 	bad := csvFlag(func(*csvRow) *Opt[bool] { return &has })(row, cell)
@@ -115,7 +114,7 @@ func csvHasPIN(row *csvRow, cell string) *FieldError {
 	return bad
 }
 
-// settlePIN reads a column PIN that stands beside that one: nobody has to be asked what it is.
+// settlePIN maps a PIN column without a question if the file also has has_pin.
 func (v *VoucherCSV) settlePIN() {
 	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return foldName(c.plain) == MeansPIN })
 	if at >= 0 && v.has(" has_pin ") {

@@ -10,10 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Cells as people and spreadsheets write them. All of this is for files that were studied
-// (csvRow.how is set); a job that an earlier version began reads its cells as it did.
+// Lenient parsing of cells written by people and spreadsheets. It applies only when csvRow.how is
+// set; jobs started by earlier versions keep strict parsing.
 
-// csvMoney is an amount whose unit and currency are known once the whole row is.
+// csvMoney is an amount whose unit and currency are resolved after the whole row is read.
 type csvMoney struct {
 	column *csvColumn
 	cell   string
@@ -21,7 +21,6 @@ type csvMoney struct {
 	at     func(*csvRow) *Opt[int64]
 }
 
-// csvMoneyIn is for a column of money.
 func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 	early := csvAmount(at)
 	return func(row *csvRow, cell string) *FieldError {
@@ -40,7 +39,8 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 			cell, _ = withoutWords(cell, vocabulary.LeastWords, "")
 		}
 		f, wrong := parseFigure(cell)
-		if wrong == notNegative && row.column.name == "gift_amount" && row.value == "" { // a till has there what a discount takes off, too
+		// POS systems also put discounts in this column
+		if wrong == notNegative && row.column.name == "gift_amount" && row.value == "" {
 			if _, minus := withoutMinus(cell); minus {
 				return csvValue(row, cell)
 			}
@@ -61,7 +61,7 @@ func says(cell, wrong string) *FieldError {
 	return fieldErr(KeyInvalidPayload, "", "is %q, which %s", shown(cell), wrong)
 }
 
-// count reads a number that is no money.
+// count parses a non-monetary integer.
 func (row *csvRow) count(cell string) (int64, *FieldError) {
 	if row.how == nil {
 		return csvInt(cell, 0)
@@ -78,7 +78,7 @@ func (row *csvRow) count(cell string) (int64, *FieldError) {
 
 func (u *understanding) count(f *numeral, cell string) (int64, *FieldError) {
 	d, ok := u.decimal(f)
-	if !ok && f.point.places == 0 { // 1,000 is a thousand uses, while some programs write 1.000 for one
+	if !ok && f.point.places == 0 { // 1,000 is a thousand, but some programs write one as 1.000
 		d, ok = f.point, true
 	}
 	v, whole := d.scaled(0)
@@ -88,7 +88,7 @@ func (u *understanding) count(f *numeral, cell string) (int64, *FieldError) {
 	return v, nil
 }
 
-// settle finds out what the amounts of a row are.
+// settle converts the row's amounts to minor units.
 func (row *csvRow) settle() (bad *FieldError) {
 	if row.how == nil {
 		return nil
@@ -116,7 +116,7 @@ func (row *csvRow) settle() (bad *FieldError) {
 	return bad
 }
 
-// isForeign reports an amount that is not in the currency of the campaign or the project.
+// isForeign reports whether an amount is not in the campaign's or project's currency.
 func (row *csvRow) isForeign(f *numeral, currency string) bool {
 	if f.point.digits == 0 && f.comma.digits == 0 || f.currency != "" && currenciesOf(f.currency) == "" {
 		return false
@@ -130,7 +130,7 @@ func (c *csvColumn) pay(currency string) {
 	}
 }
 
-// currencyOf is that of the row's amounts. A card and a discount may say it beside the amount.
+// currencyOf returns the row's currency, which may be written next to an amount.
 func (row *csvRow) currencyOf() string {
 	if row.gift.Currency != "" {
 		return row.gift.Currency
@@ -142,7 +142,7 @@ func (row *csvRow) currencyOf() string {
 		}
 	}
 	if _, plain := plainDigits([]byte(row.value)); row.value != "" && !plain && sign == "" {
-		f, _ := parseFigure(row.value) // what is wrong with it is told where it is read
+		f, _ := parseFigure(row.value) // errors are reported when the value is parsed
 		if sign = f.currency; sign == "" && !f.percent && row.valued.unit != "%" {
 			sign = row.valued.unit
 		}
@@ -157,7 +157,7 @@ func (row *csvRow) currencyOf() string {
 	return row.how.Currency
 }
 
-// digits is exponent, which nearly all rows ask for the same currency.
+// digits is exponent with a one-entry cache.
 func (u *understanding) digits(currency string) int {
 	if u.asked.currency != currency || currency == "" {
 		u.asked.currency, u.asked.digits = currency, exponent(currency)
@@ -166,11 +166,11 @@ func (u *understanding) digits(currency string) int {
 }
 
 func exponent(currency string) int {
-	c, _ := coupon.ParseCurrency(currency) // none has no digits
+	c, _ := coupon.ParseCurrency(currency) // the zero currency has exponent 0
 	return c.Exponent()
 }
 
-// money is an amount in minor units.
+// money converts f to minor units.
 func (u *understanding) money(f *numeral, currency string) (v int64, wrong string) {
 	if f.percent {
 		return 0, "is not a valid amount"
@@ -203,7 +203,7 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 	return v, ""
 }
 
-// settleValue reads the column value, which is money, per cent, points or a number of items.
+// settleValue parses the value column as an amount, a percentage, points or a unit count.
 func (row *csvRow) settleValue(currency string) *FieldError {
 	f, wrong := parseFigure(row.value)
 	switch {
@@ -217,7 +217,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 	}
 	u, kind := row.how, row.out.Type
 	if kind == "" && row.discountType == "" && row.gift.Balance.Set && !f.percent && !(row.dashed && row.calledDiscount()) {
-		kind = VoucherGift // whose first amount it is
+		kind = VoucherGift // the value is the initial balance
 	}
 	if kind == "" && row.discountType == "" {
 		if kind = u.Type; kind == "" && row.paysByCard(&f) {
@@ -256,12 +256,12 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 		bad = says(row.value, wrong)
 	}
 	if kind == VoucherGift || kind == VoucherLoyalty {
-		row.out.Type = kind // of the campaign
+		row.out.Type = kind // inherited from the campaign
 	}
 	return under(row.valued.header, bad)
 }
 
-// implyDiscount takes the type from the sign beside the number, or from the campaign.
+// implyDiscount infers the discount type from the value's symbol or the campaign.
 func (row *csvRow) implyDiscount(f *numeral) {
 	switch {
 	case row.discountType != "":
@@ -274,7 +274,7 @@ func (row *csvRow) implyDiscount(f *numeral) {
 	}
 }
 
-// percent reads hundredths of a per cent.
+// percent converts f to basis points.
 func (u *understanding) percent(f *numeral, column, cell string, line int) (v int64, wrong string) {
 	if f.currency != "" && currenciesOf(f.currency) == "" {
 		return 0, "contains non-numeric characters"
@@ -286,7 +286,7 @@ func (u *understanding) percent(f *numeral, column, cell string, line int) (v in
 		u.weighNumber(f, column, cell, line, false)
 	}
 	d, ok := u.decimal(f)
-	if !ok { // nobody takes off a thousand per cent
+	if !ok { // a percentage has no thousands separator
 		if d = f.point; d.places == 0 {
 			d = f.comma
 		}
@@ -318,7 +318,6 @@ func csvValue(row *csvRow, cell string) *FieldError {
 	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.value })(row, row.withoutTerms(cell))
 }
 
-// worth is what the column value says.
 func (row *csvRow) worth(scale int) (int64, *FieldError) {
 	if row.how == nil {
 		return csvInt(row.value, scale)
@@ -327,7 +326,7 @@ func (row *csvRow) worth(scale int) (int64, *FieldError) {
 }
 
 func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
-	flag, ok := cell == "true", cell == "true" || cell == "false" // as programs write it, in each row
+	flag, ok := cell == "true", cell == "true" || cell == "false"
 	if !ok {
 		flag, ok = spelling.YesNo(cell)
 	}
@@ -340,7 +339,7 @@ func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
 	return nil
 }
 
-// status reads the state of a code.
+// status parses a status cell.
 func (row *csvRow) status(cell string) *FieldError {
 	word := strings.ToLower(strings.TrimSpace(cell))
 	switch {
@@ -361,7 +360,7 @@ func (row *csvRow) status(cell string) *FieldError {
 	return nil
 }
 
-// agree reports that two cells of columns for one thing say the same.
+// agree reports whether cells of duplicate columns have the same value.
 func (v *VoucherCSV) agree(a, b string) bool {
 	a, b = strings.TrimSpace(a), strings.TrimSpace(b)
 	if strings.EqualFold(a, b) {
@@ -375,7 +374,7 @@ func (v *VoucherCSV) agree(a, b string) bool {
 	return wrong == "" && also == "" && x.point.ok == y.point.ok && x.comma.ok == y.comma.ok && (!x.point.ok || x.point.same(y.point)) && (!x.comma.ok || x.comma.same(y.comma))
 }
 
-// usesEarly are columns for which a job that an earlier version began refuses the codes that were used.
+// usesEarly lists the usage columns for which jobs started by earlier versions reject used codes.
 const usesEarly = " redeemed_quantity redeemed_amount redeemed_points spent "
 
 func csvUsesEarly(_ *csvRow, cell string) *FieldError {

@@ -10,14 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
-// Checks of a file as a whole: whether it is a CSV file, in which unit its money is, and
-// whether an open quote made one cell of several rows.
+// Whole-file checks: format, delimiter and unit of amounts.
 
-// headBytes are enough for the first line, or to see what the file is.
+// headBytes is enough to read the first line or detect the file type.
 const headBytes = 4 << 10
 
-// Header reads the first row, whatever parts its cells: commas, semicolons or tabs. The error
-// is a *CSVError, or the input's.
+// Header detects the delimiter (comma, semicolon or tab) and reads the first row. An error is a
+// *CSVError or comes from the underlying reader.
 func (r *CSVReader) Header() ([]string, error) {
 	if other := r.recognise(); other != "" {
 		return nil, &CSVError{Line: 1, Message: other}
@@ -29,13 +28,13 @@ func (r *CSVReader) Header() ([]string, error) {
 	return header, err
 }
 
-// ColumnName is what a column is called, whatever the case and whatever stands between the words.
+// ColumnName normalizes a header, ignoring case and word separators.
 func ColumnName(header string) string { return foldName(header) }
 
-// recognise looks at the first bytes. It sets what parts the cells, and returns what the
-// file is if it is none of text.
+// recognise sets the delimiter from the first bytes. It returns a message if the format is
+// unsupported.
 func (r *CSVReader) recognise() string {
-	head, _ := r.in.Peek(headBytes) // an error comes again when the rows are read
+	head, _ := r.in.Peek(headBytes) // a read error recurs when rows are read
 	text := string(head)
 	switch {
 	case strings.HasPrefix(text, "PK\x03\x04"):
@@ -48,7 +47,7 @@ func (r *CSVReader) recognise() string {
 		if more {
 			line += "\n"
 		}
-		_, _ = r.in.Discard(len(line)) // it is in the buffer
+		_, _ = r.in.Discard(len(line)) // already buffered
 		r.rows = csvrows.New(r.in, csvrows.Options{Comma: comma, Line: 2})
 		return ""
 	}
@@ -60,8 +59,7 @@ func (r *CSVReader) recognise() string {
 	return ""
 }
 
-// separator reads a line like sep=; with which some programs tell a spreadsheet what parts
-// the cells.
+// separator parses a spreadsheet delimiter hint such as "sep=;".
 func separator(line string) (comma byte, ok bool) {
 	line = strings.Trim(line, "\"\r")
 	const begin = "sep="
@@ -72,9 +70,9 @@ func separator(line string) (comma byte, ok bool) {
 	return said[0], strings.ContainsAny(said[:1], ",;\t|") && strings.Trim(said, said[:1]) == ""
 }
 
-// Count reads to the end and returns how many rows there are. The error is the input's, or
-// a *CSVError for which the whole file is refused: where an amount is written with a fraction,
-// nobody can say in which unit the others are.
+// Count reads to the end and returns the row count. An error comes from the underlying reader, or
+// is a *CSVError that rejects the file: one fractional amount makes the unit of the others
+// ambiguous.
 func (v *VoucherCSV) Count() (rows int64, err error) {
 	var money, kinds []int
 	for i, c := range v.columns {
@@ -108,7 +106,7 @@ func (v *VoucherCSV) Count() (rows int64, err error) {
 	}
 }
 
-// fractional reports an amount that is written with a point or a comma.
+// fractional reports whether cell has digits and a point or comma.
 func fractional(cell string) bool {
 	return strings.ContainsAny(cell, ".,") && strings.ContainsAny(cell, digits)
 }

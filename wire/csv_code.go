@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// settleCode writes the code of a row as customers type it, or says why it is none.
+// settleCode normalizes the row's code, or returns why it is invalid.
 func (v *VoucherCSV) settleCode(out *VoucherImport) (no string) {
 	switch {
 	case out.Code == "":
@@ -27,14 +27,14 @@ func (v *VoucherCSV) settleCode(out *VoucherImport) (no string) {
 	}
 	switch {
 	case marked:
-		return "" // whatever it looks like
+		return "" // an escaped code is taken literally
 	case v.export:
 		return damagedCode(out.Code)
 	}
 	return cmp.Or(noCode(out.Code), spoiltCode(out.Code))
 }
 
-// markedCode is the code in a cell that begins with the apostrophe of SheetText or of NewSheetWriter.
+// markedCode returns the code in a cell escaped by SheetText or NewSheetWriter.
 func markedCode(cell string) (code string, ok bool) {
 	if code = FromSheet(cell); code != cell {
 		return code, true
@@ -43,12 +43,12 @@ func markedCode(cell string) (code string, ok bool) {
 	return code, ok && code != "" && !strings.HasSuffix(code, "'") && noCode(code) != ""
 }
 
-// codeAsTyped writes a code as customers type it: without what nobody sees, with the dash of a keyboard, and the number of a
-// card without the blanks between its groups. With the signs of the file it is found, too.
+// codeAsTyped removes invisible characters and grouping spaces and converts dashes to ASCII.
+// Lookups by the original spelling still match.
 func codeAsTyped(code string) string {
 	code = strings.TrimSpace(code)
 	if isPlainCode(code) || strings.ContainsFunc(code, func(c rune) bool { return unicode.In(c, unicode.Cc, unicode.Zl, unicode.Zp) }) {
-		return code // two codes in one cell are not one
+		return code // do not join two codes in one cell
 	}
 	typed := strings.TrimSpace(coupon.AsTyped(code))
 	if number, ok := coupon.Ungrouped(typed); ok {
@@ -57,8 +57,8 @@ func codeAsTyped(code string) string {
 	return ungrouped(typed)
 }
 
-// ungrouped is the code of a card without the blanks between its groups of four: ab12 cd34 ef56. Who types it
-// with them finds it, too.
+// ungrouped removes spaces between groups of four, as in "ab12 cd34 ef56". Lookups with spaces
+// still match.
 func ungrouped(code string) string {
 	groups := strings.Fields(code)
 	if len(groups) < 3 || !strings.ContainsAny(code, digits) {

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// setterOf returns what a column of vocabulary.Codes does with its cells; nil for one that becomes
-// metadata. Columns that only report are read and dropped.
+// setterOf returns the cell parser for a column of vocabulary.Codes, or nil for metadata.
+// Informational columns are discarded.
 func setterOf(name string) func(*csvRow, string) *FieldError {
 	switch name {
 	case "code":
@@ -54,7 +54,7 @@ func setterOf(name string) func(*csvRow, string) *FieldError {
 	return stateSetterOf(name)
 }
 
-// csvRule is for the id of a validation rule that the code has for itself.
+// csvRule parses the ID of a code's own validation rule.
 func csvRule(r *csvRow, cell string) *FieldError {
 	if len(cell) > IDBytesMax {
 		return fieldErr(KeyInvalidPayload, "", "is too long for a validation rule ID")
@@ -65,7 +65,7 @@ func csvRule(r *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// stateSetterOf is setterOf for what a code has left, and for how long.
+// stateSetterOf is setterOf for balance, validity and status columns.
 func stateSetterOf(name string) func(*csvRow, string) *FieldError {
 	switch name {
 	case "gift_amount":
@@ -106,8 +106,7 @@ func stateSetterOf(name string) func(*csvRow, string) *FieldError {
 	return carriedSetterOf(name)
 }
 
-// csvRefused is for columns that would restrict a code and are not carried out
-// yet (W4).
+// csvRefused rejects unsupported restrictions (W4).
 func csvRefused(_ *csvRow, cell string) *FieldError {
 	if saysNothing(cell, true) {
 		return nil
@@ -115,8 +114,7 @@ func csvRefused(_ *csvRow, cell string) *FieldError {
 	return notSupported("", "is %q, which is not supported and cannot be ignored", shown(cell))
 }
 
-// csvUnknown is for a column whose name says that it restricts a code, in words that
-// nobody here knows.
+// csvUnknown returns a parser for an unrecognized column whose name suggests a restriction.
 func csvUnknown(zeros bool) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		if saysNothing(cell, !zeros) || row != nil && row.how != nil && limitsNothing(cell) && !excludes(row.column.header) {
@@ -130,7 +128,8 @@ func csvUnknown(zeros bool) func(*csvRow, string) *FieldError {
 	}
 }
 
-// csvNeeded is for a column that nobody knows and whose name says that it restricts, spends or discounts.
+// csvNeeded returns a parser for an unrecognized column whose name suggests a restriction, usage or
+// discount.
 func csvNeeded(header string, zeros bool) (set func(*csvRow, string) *FieldError, needed bool) {
 	switch {
 	case isName(vocabulary.DiscountNames, foldName(header)):
@@ -145,7 +144,7 @@ func csvNeeded(header string, zeros bool) (set func(*csvRow, string) *FieldError
 	return csvUnknown(zeros), false
 }
 
-// csvWhichAmount is for money beside the value of a code.
+// csvWhichAmount rejects an ambiguous second amount column.
 func csvWhichAmount(_ *csvRow, cell string) *FieldError {
 	if saysNothing(cell, true) {
 		return nil
@@ -154,7 +153,7 @@ func csvWhichAmount(_ *csvRow, cell string) *FieldError {
 		"gift_balance (remaining balance), discount_amount_limit (maximum discount) or minimum_order_amount", shown(cell))
 }
 
-// csvLeftOrUsed is for a column whose name says that it has what is left or what was used, and not of what.
+// csvLeftOrUsed returns a parser for a remaining or used figure of unknown unit.
 func csvLeftOrUsed(zeros bool) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		if saysNothing(cell, !zeros) || row.saysWhen(cell) || row.usedOf(cell) {
@@ -165,8 +164,8 @@ func csvLeftOrUsed(zeros bool) func(*csvRow, string) *FieldError {
 	}
 }
 
-// saysNothing reports the neutral values of a column that would restrict. Of a quantity a
-// zero says something: it may be used up.
+// saysNothing reports whether cell imposes no restriction. 0 is neutral only if zero is set, since
+// a quantity of 0 may mean used up.
 func saysNothing(cell string, zero bool) bool {
 	cell = strings.ToLower(strings.TrimSpace(cell))
 	switch cell {
@@ -177,19 +176,19 @@ func saysNothing(cell string, zero bool) bool {
 	return zero && err == nil && v == 0
 }
 
-// limitsNothing reports what a screen or a person writes where a code is for everybody, or for every order.
+// limitsNothing reports whether cell means "all customers" or "all orders".
 func limitsNothing(cell string) bool {
 	return hasWord(vocabulary.AllCells, foldName(cell))
 }
 
-// excludes reports a column of what a code is not for.
+// excludes reports whether header names an exclusion.
 func excludes(header string) bool {
 	return slices.ContainsFunc(words(header), func(word string) bool {
 		return vocabulary.Begins(vocabulary.WithoutBegins, word) || hasWord(vocabulary.WithoutWords, word)
 	})
 }
 
-// csvSpent refuses a code that was used where nobody knows whether the cell counts uses or money.
+// csvSpent rejects a usage figure that could be a count or an amount.
 func csvSpent(row *csvRow, cell string) *FieldError {
 	if saysNothing(cell, true) || row != nil && row.how != nil && row.saysUsed(cell) || row.usedOf(cell) {
 		return nil
@@ -198,7 +197,7 @@ func csvSpent(row *csvRow, cell string) *FieldError {
 		"the column to redeemed_quantity or redeemed_amount, or to redemption_quantity for a usage limit", shown(cell))
 }
 
-// csvStatus refuses every state but that of a code which works.
+// csvStatus parses a status. Strict parsing accepts only active states.
 func csvStatus(row *csvRow, cell string) *FieldError {
 	if row != nil && row.how != nil {
 		return row.status(cell)
@@ -210,7 +209,7 @@ func csvStatus(row *csvRow, cell string) *FieldError {
 	return notSupported("", "is %q, which is not recognized: use true or false in the column active", shown(cell))
 }
 
-// shown is a cell in a message.
+// shown truncates cell for a message.
 func shown(cell string) string {
 	const most = 40
 	if len(cell) > most {
@@ -239,7 +238,7 @@ func csvAmount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 	}
 }
 
-// csvCount is csvAmount for what may be unlimited, or never counted.
+// csvCount is like csvAmount but ignores "unlimited" and placeholders.
 func csvCount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 	count := csvAmount(at)
 	return func(row *csvRow, cell string) *FieldError {
@@ -250,7 +249,7 @@ func csvCount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 	}
 }
 
-// csvInt reads a number that must not be negative, by the grammar of JSON.
+// csvInt parses a non-negative JSON number.
 func csvInt(cell string, scale int) (int64, *FieldError) {
 	var r reader
 	r.d.ResetBytes([]byte(strings.TrimSpace(cell)))
@@ -267,8 +266,8 @@ func csvInt(cell string, scale int) (int64, *FieldError) {
 	return v, nil
 }
 
-// csvTime reads an instant. A date without a time is the whole day in the zone of the
-// codes: days is 1 for an end, which is the first instant after it.
+// csvTime returns a time parser. A bare date covers the whole day in the import's zone; pass days =
+// 1 for an exclusive end.
 func csvTime(days int, at func(*csvRow) *Time) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		if row.how != nil {
@@ -304,7 +303,7 @@ func csvFlag(at func(*csvRow) *Opt[bool]) func(*csvRow, string) *FieldError {
 	}
 }
 
-// csvHolder reads the holder. For a code without one, databases write a zero or a word.
+// csvHolder parses the owner ID, ignoring 0 and placeholders.
 func csvHolder(row *csvRow, cell string) *FieldError {
 	if isPlaceholder(cell) || strings.TrimSpace(cell) == "0" {
 		return nil
@@ -312,7 +311,7 @@ func csvHolder(row *csvRow, cell string) *FieldError {
 	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.out.HolderID })(row, spelling.Whole(cell))
 }
 
-// csvDiscount reads a whole discount as JSON, as an export has it where columns do not say it.
+// csvDiscount parses a JSON discount, which exports use when columns cannot express it.
 func csvDiscount(row *csvRow, cell string) *FieldError {
 	if !strings.HasPrefix(strings.TrimSpace(cell), "{") {
 		if saysNothing(cell, true) {
@@ -327,8 +326,7 @@ func csvDiscount(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// csvQuantity reads a limit; null or unlimited says that there is none, as the
-// export does.
+// csvQuantity parses a usage limit. As in exports, "null" and "unlimited" mean none.
 func csvQuantity(row *csvRow, cell string) *FieldError {
 	switch strings.ToLower(strings.TrimSpace(cell)) {
 	case "null", "unlimited":

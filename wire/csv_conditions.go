@@ -2,8 +2,7 @@ package wire
 
 import "strings"
 
-// conditionSetterOf is setterOf for what an order must be like for a code, and for the products
-// that a discount is for.
+// conditionSetterOf is setterOf for order conditions and product restrictions.
 func conditionSetterOf(name string) func(*csvRow, string) *FieldError {
 	switch name {
 	case "minimum_order_amount":
@@ -33,7 +32,7 @@ func csvFirstOrder(row *csvRow, cell string) *FieldError {
 	return bad
 }
 
-// csvList reads texts with a | between them.
+// csvList returns a parser for |-separated strings.
 func csvList(at func(*csvRow) *[]string) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		var list []string

@@ -11,10 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// dateOrder is in which order a date of three numbers has them.
+// dateOrder is the order of year, month and day.
 type dateOrder uint8
 
-// The orders are bits, since 01/02/2027 allows two of them until another row settles it.
+// Orders form a bit set, since 01/02/2027 allows two until another row disambiguates it.
 const (
 	yearMonthDay dateOrder = 1 << iota
 	dayMonthYear
@@ -52,22 +52,21 @@ func (o dateOrder) name() string {
 	return ""
 }
 
-// written is a date as it stands in a cell: three numbers, and perhaps a time.
+// written is a parsed date whose field order may be unresolved.
 type written struct {
 	parts   [3]int
-	sign    byte      // between them
-	orders  dateOrder // in which they are a date
+	sign    byte
+	orders  dateOrder // orders that give a valid date
 	clock   time.Duration
-	timed   bool           // a time stands there
-	month   bool           // it is a whole month: 12/2028
-	turned  bool           // it is another day if its first number is the year: 27.01.31
-	dot     bool           // and a point stands behind it
-	zone    *time.Location // of the time; nil for none
-	instant time.Time      // the whole, where there is nothing to understand
+	timed   bool
+	month   bool // as in 12/2028
+	turned  bool // a different date if the year comes first: 27.01.31
+	dot     bool
+	zone    *time.Location // nil if not given
+	instant time.Time      // set for an unambiguous timestamp
 }
 
-// parseDate reads a date in any form that is in use. none is for what programs write where there is
-// no date.
+// parseDate parses a date in any common format. none reports a placeholder for a missing date.
 func parseDate(cell string) (w written, none bool, wrong string) {
 	text := strings.TrimSpace(daySigns.Replace(spelling.ASCII(cell)))
 	if day := len(time.DateOnly); len(text) > day && text[day] == 'T' {
@@ -99,7 +98,7 @@ func parseDate(cell string) (w written, none bool, wrong string) {
 	return w, false, ""
 }
 
-// isZeroDate reports 0 and 0000-00-00 in any form, with or without a time, which databases write where there is no date.
+// isZeroDate reports whether text is 0 or a form of 0000-00-00, which databases use for no date.
 func isZeroDate(text string) bool {
 	if text == "" || text[0] != '0' {
 		return false
@@ -108,10 +107,10 @@ func isZeroDate(text string) bool {
 	return strings.Trim(date, "0-/. ") == "" && (len(date) == 1 || len(date) >= len("00/00/00"))
 }
 
-// nullDates are the days from which Delphi, Excel and SQL Server count, and which they write for none.
+// nullDates lists the epochs of Delphi, Excel and SQL Server, which they write for a missing date.
 const nullDates = " 18991230 30121899 12301899 18991231 31121899 12311899 19000101 01011900 111900 "
 
-// isNullDate reports one of these, and a form with nothing in it: "/ /".
+// isNullDate reports whether text is one of nullDates or an empty input mask such as "/ /".
 func isNullDate(text string) bool {
 	date, _ := cutClock(text)
 	bare := strings.Map(func(c rune) rune {
@@ -123,7 +122,7 @@ func isNullDate(text string) bool {
 	return len(date)-len(bare) >= 2 && (bare == "" && strings.ContainsAny(date, "/.") || hasWord(nullDates, bare))
 }
 
-// saysNoDate reports a word that stands for no date. No under "Expires" is one, too.
+// saysNoDate reports whether text is a word for no date, including "No" under "Expires".
 func saysNoDate(text string) bool {
 	yes, said := spelling.YesNo(text)
 	return said && !yes || text == "∞" || isPlaceholder(text) || hasWord(vocabulary.NoEndCells+vocabulary.UnlimitedCells, foldName(text))
@@ -133,7 +132,7 @@ const noDay = "is not a valid calendar date"
 
 const wrongDate = "is not a recognized date: write it like 2026-11-23, or 2026-11-23T10:00:00Z"
 
-// digitsDate reads 20261123, and seconds or milliseconds since 1970.
+// digitsDate parses 20261123, or Unix seconds or milliseconds.
 func digitsDate(text string) (w written, none bool, wrong string) {
 	v, err := strconv.ParseInt(text, 10, 64)
 	switch {
@@ -150,7 +149,7 @@ func digitsDate(text string) (w written, none bool, wrong string) {
 	return w, false, wrongDate
 }
 
-// cutClock parts a date from the time behind it.
+// cutClock splits text into date and time of day.
 func cutClock(text string) (date, clock string) {
 	colon := strings.IndexByte(text, ':')
 	if colon < 0 {
@@ -163,8 +162,8 @@ func cutClock(text string) (date, clock string) {
 	return strings.TrimRightFunc(text[:at], func(c rune) bool { return unicode.IsSpace(c) || c == ',' }), text[at+1:]
 }
 
-// wholeMonth reads the end that stands on a card: 12/2028, 2028-12, Dec 2028, and Dec-28 as a spreadsheet shows it.
-// Of 12/28 and Dec 28 nobody knows whether it is a day.
+// wholeMonth parses a card expiry such as 12/2028, 2028-12, Dec 2028 or Dec-28. It rejects 12/28
+// and Dec 28, which could be days.
 func (w *written) wholeMonth(date string) bool {
 	cells := strings.FieldsFunc(date, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("/-.,", c) })
 	if len(cells) != 2 {
@@ -192,7 +191,7 @@ func (w *written) wholeMonth(date string) bool {
 	return true
 }
 
-// numbers reads a date of three numbers with one sign between them.
+// numbers parses three numbers with a common separator.
 func (w *written) numbers(date string) bool {
 	date = strings.TrimSuffix(date, "T")
 	i := strings.IndexAny(date, "/-. ")
@@ -217,12 +216,12 @@ func (w *written) numbers(date string) bool {
 	switch {
 	case first:
 		orders = yearMonthDay
-	case last && w.sign == '.', w.sign == '.': // nobody writes the month first with points
+	case last && w.sign == '.', w.sign == '.': // dotted dates never start with the month
 		orders = dayMonthYear
 	case last:
 		orders = dayMonthYear | monthDayYear
 	}
-	if len(strings.TrimSpace(cells[0])) == 1 { // nobody writes a year with one digit
+	if len(strings.TrimSpace(cells[0])) == 1 { // a year has at least two digits
 		orders &^= yearMonthDay
 	}
 	if len(strings.TrimSpace(cells[2])) == 1 {
@@ -235,7 +234,6 @@ func (w *written) numbers(date string) bool {
 	return true
 }
 
-// keep leaves those orders in which the numbers are a day.
 func (w *written) keep(orders dateOrder) {
 	w.orders = 0
 	for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear, monthDayYear} {
@@ -245,7 +243,7 @@ func (w *written) keep(orders dateOrder) {
 	}
 }
 
-// named reads a date whose month is a word, as 31 Oct 2027 or October 31, 2027.
+// named parses dates such as 31 Oct 2027 or October 31, 2027.
 func (w *written) named(date string) bool {
 	cells := strings.FieldsFunc(date, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune(".,-/", c) })
 	numbers, month := make([]int, 0, 3), 0
@@ -284,13 +282,13 @@ func monthOf(word string) int {
 	return 1 + slices.IndexFunc(vocabulary.Months, func(month vocabulary.Column) bool { return vocabulary.Begins(month.Names, word) })
 }
 
-// clocks are the forms of a time; zones are read before.
+// clocks lists time layouts. The zone is stripped beforehand.
 var clocks = [...]string{"15:04:05.999999999", "15:04", "3:04:05 PM", "3:04 PM", "3:04:05PM", "3:04PM"}
 
-// halfOfDay writes p. m. as Go reads it.
+// halfOfDay normalizes AM and PM for time.Parse.
 var halfOfDay = strings.NewReplacer("A. M.", "AM", "P. M.", "PM", "A.M.", "AM", "P.M.", "PM")
 
-// readClock reads a time of the day, with or without the offset of its zone.
+// readClock parses a time of day with an optional UTC offset.
 func (w *written) readClock(clock string) bool {
 	clock = strings.ToUpper(strings.Map(func(c rune) rune {
 		if unicode.IsSpace(c) {
@@ -326,10 +324,9 @@ func (w *written) readClock(clock string) bool {
 	return false
 }
 
-// day is one of the calendar.
 type day struct{ year, month, day int }
 
-// in reads the numbers in an order. A year of two digits is of this century.
+// in returns the date for order o. Two-digit years are in the 2000s.
 func (w *written) in(o dateOrder) (d day) {
 	switch o {
 	case yearMonthDay:
@@ -350,7 +347,7 @@ func (d day) valid() bool {
 	return d.month >= 1 && d.day >= 1 && t.Month() == time.Month(d.month) && t.Day() == d.day
 }
 
-// several reports that the numbers are more than one day.
+// several reports whether the valid orders give different dates.
 func (w *written) several() bool {
 	var first day
 	for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear, monthDayYear} {
@@ -366,13 +363,13 @@ func (w *written) several() bool {
 	return false
 }
 
-// at is the instant that is meant. A day without a time is whole: as an end, it is the first
-// instant after it.
+// at returns the timestamp for order o. If end is set, a bare date yields the start of the next
+// day.
 func (w *written) at(o dateOrder, zone *time.Location, end bool) Time {
 	if !w.instant.IsZero() {
 		return Time(w.instant.UnixMilli())
 	}
-	if w.orders&o == 0 && !(w.turned && o == yearMonthDay) { // there is one that fits, or all that fit are the same day
+	if w.orders&o == 0 && !(w.turned && o == yearMonthDay) { // all valid orders give the same day
 		o = w.orders & -w.orders
 	}
 	d := w.in(o)

@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// The first and the last day of a code, also in words: until 31.12.2027, end of March 2027, 12 months.
+// Start and expiration dates, including phrases: "until 31.12.2027", "end of March 2027", "12
+// months".
 
-// lasting is an end that counts from another day.
 type lasting struct {
 	months, days int
 	csvAside
@@ -22,7 +22,7 @@ func endOf(r *csvRow) *Time   { return &r.out.ExpirationDate }
 
 func (row *csvRow) date(cell string, end bool, at func(*csvRow) *Time) *FieldError {
 	if row.column.utc && strings.Contains(cell, ":") {
-		cell += "Z" // which says nothing beside another zone
+		cell += "Z" // an explicit offset takes precedence
 	}
 	t, wrong := Time(0), ""
 	if row.column.fixed {
@@ -44,7 +44,7 @@ func (row *csvRow) date(cell string, end bool, at func(*csvRow) *Time) *FieldErr
 	return nil
 }
 
-// endInWords reads a cell that is no date by itself. read is false for one that says no end.
+// endInWords parses an expiration phrase and reports whether cell is one.
 func (row *csvRow) endInWords(cell string) (read bool, bad *FieldError) {
 	if lasts, ok := lastingOf(cell); ok {
 		lasts.csvAside = csvAside{row.column, cell}
@@ -61,7 +61,6 @@ func (row *csvRow) endInWords(cell string) (read bool, bad *FieldError) {
 	}
 }
 
-// saysEnd reports a cell that endInWords reads.
 func saysEnd(cell string) bool {
 	if !strings.Contains(cell, " ") || !strings.ContainsAny(cell, digits) {
 		return false
@@ -71,7 +70,7 @@ func saysEnd(cell string) bool {
 	return lasts || until != ""
 }
 
-// daysOf finds the last day behind words like until, or two days with such a word or a dash between them.
+// daysOf parses "until DATE", or two dates separated by such a word or a dash.
 func daysOf(cell string) (from, until string) {
 	isDate := func(text string) bool {
 		_, none, wrong := parseDate(text)
@@ -100,7 +99,7 @@ func daysOf(cell string) (from, until string) {
 	return "", ""
 }
 
-// lastingOf reads 12 months, 90 days, valid for 1 year from purchase.
+// lastingOf parses phrases such as "12 months" or "valid for 1 year from purchase".
 func lastingOf(cell string) (lasts lasting, ok bool) {
 	const most = 9999
 	said := slices.DeleteFunc(strings.Fields(cell), func(word string) bool { return isName(vocabulary.BesideLastingWords, foldName(word)) })
@@ -124,7 +123,8 @@ func lastingOf(cell string) (lasts lasting, ok bool) {
 	return lasts, lasts.days+lasts.months > 0
 }
 
-// settleLasting counts the end of a row from its first day, or else from the day on which it was issued. The last day is whole.
+// settleLasting computes a relative expiration from the start date, or else the issue date. The
+// last day is included.
 func (v *VoucherCSV) settleLasting(row *csvRow, cells []string) (failed string) {
 	lasts := &row.lasts
 	if lasts.column == nil {

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Who chooses the columns of an export may name any field of a code by its path. These names are known as they are written
-// there: people do not write them, and mean other things by Gift or Redemption.
+// Custom exports name columns by field path. These match exactly, since handwritten headers such as
+// Gift or Redemption mean other things.
 
-// pathColumns are the columns of the docs that paths are.
+// pathColumns maps field paths to documented column names.
 var pathColumns = map[string]string{
 	"gift.amount": "gift_amount", "gift.balance": "gift_balance", "gift.currency": "currency", "discount.currency": "currency",
 	"loyalty_card.points": "loyalty_points", "loyalty_card.balance": "loyalty_balance",
@@ -21,7 +21,7 @@ var pathColumns = map[string]string{
 
 var pathDiscounts = map[string]string{"discount.percent_off": DiscountPercent, "discount.amount_off": DiscountAmount, "discount.fixed_amount": DiscountFixed, "discount.unit_off": DiscountUnit}
 
-// pathColumn is newColumn for a name of such an export; ok is false for any other.
+// pathColumn is newColumn for a field path. ok is false for other names.
 func pathColumn(name string, header []string) (c csvColumn, ok bool) {
 	c = csvColumn{header: name, key: name, plain: name, name: pathColumns[name], first: true, twin: -1}
 	typed := slices.Contains(header, "code") && (slices.Contains(header, "type") || slices.Contains(header, "voucher_type"))
@@ -39,7 +39,8 @@ func pathColumn(name string, header []string) (c csvColumn, ok bool) {
 	return c, c.name != ""
 }
 
-// csvObject is for a whole object of a code, in JSON. Its money is in minor units. Other words under gift are a note.
+// csvObject parses a JSON object with amounts in minor units. Other text under "gift" becomes
+// metadata.
 func csvObject(row *csvRow, cell string) *FieldError {
 	switch {
 	case row.column.name == "object" && cell == "voucher":
@@ -79,7 +80,7 @@ func csvObject(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// asExported reads the column value of a card as an export means it: what is left.
+// asExported treats a card's value column as its remaining balance, as exports do.
 func (row *csvRow) asExported() {
 	left := &row.gift.Balance
 	switch {
@@ -88,12 +89,13 @@ func (row *csvRow) asExported() {
 	case row.out.Type == VoucherLoyalty:
 		left = &row.card.Balance
 	}
-	if left.Or(row.settled) == row.settled { // else no export has written it
+	if left.Or(row.settled) == row.settled { // otherwise this is not an export
 		*left, row.value = Some(row.settled), ""
 	}
 }
 
-// isIn reports a member that the whole metadata has with the same value, as in an export with a column for each.
+// isIn reports whether the metadata object has m with the same value, as in exports with a column
+// per key.
 func (m csvMember) isIn(whole Raw) (same bool) {
 	if len(whole) == 0 {
 		return false

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// finish builds what several columns say together.
+// finish builds the fields that depend on several columns.
 func (row *csvRow) finish() *FieldError {
 	if bad := row.finishMetadata(); bad != nil {
 		return bad
@@ -26,12 +26,13 @@ func (row *csvRow) finish() *FieldError {
 	if row.how != nil && row.out.Type == "" && gift && row.discountType == DiscountPercent {
 		return fieldErr(KeyInvalidPayload, "", "has both a percentage discount and a card balance: set voucher_type")
 	}
-	untyped := row.how != nil && row.out.Type == "" && row.card.Balance.Set // a loyalty card, if nothing else is said
+	untyped := row.how != nil && row.out.Type == "" && row.card.Balance.Set // a loyalty card by default
 	if untyped && points > 0 && (row.discountType != "" || row.discount != nil) {
 		return fieldErr(KeyInvalidPayload, "", "has both a discount and a points balance: set voucher_type")
 	}
 	switch {
-	case row.out.Type == VoucherLoyalty || points > 0 || untyped && row.how.Type == VoucherLoyalty: // exports say 0 of codes without points
+	// exports write 0 for codes without points
+	case row.out.Type == VoucherLoyalty || points > 0 || untyped && row.how.Type == VoucherLoyalty:
 		return row.finishLoyaltyCard()
 	case row.out.Type == VoucherGift || gift:
 		return row.finishGift()
@@ -46,7 +47,7 @@ func (row *csvRow) finish() *FieldError {
 		return fieldErr(KeyInvalidPayload, "discount", "is defined twice, in discount and in discount_type or value")
 	case row.discountType != "" || row.value != "":
 		return row.finishDiscount()
-	case row.out.Type == "" && row.gift.Balance.Set: // nothing is left of it, if it is a card
+	case row.out.Type == "" && row.gift.Balance.Set: // an empty card
 		return row.finishGift()
 	case untyped && row.how.Type == "":
 		return row.finishLoyaltyCard()
@@ -69,7 +70,7 @@ func (row *csvRow) finishLoyaltyCard() *FieldError {
 	return err
 }
 
-// loseTiers refuses a card that would be without its tier or its reward.
+// loseTiers rejects a card that would lose its tier or reward.
 func (row *csvRow) loseTiers() (first *FieldError) {
 	for _, t := range row.asides {
 		if t.column.name != tierColumn {
@@ -92,7 +93,8 @@ func (row *csvRow) finishGift() *FieldError {
 	row.gift.Amount, err = row.amountOr(row.gift.Amount)
 	if row.gift.Amount.Set || row.gift.Balance.Set {
 		row.out.Gift = &row.gift
-		// A balance says the origin by itself. With an origin a used card would come in full; without one it is refused.
+		// A balance implies the origin. A used card without a balance gets no origin, so it is
+		// rejected rather than imported at full value.
 		if row.gift.Origin == "" && !row.gift.Balance.Set && row.how != nil && row.how.Answered() && !row.hasSpentUntold() {
 			row.gift.Origin = OriginBrought
 		}
@@ -100,8 +102,8 @@ func (row *csvRow) finishGift() *FieldError {
 	return err
 }
 
-// noBalance refuses a card that does not say what it has left in a file with a column for that: it would
-// be as full as a new one.
+// noBalance rejects a card with an empty balance cell, which would otherwise be imported at full
+// value.
 func (v *VoucherCSV) noBalance(row *csvRow, cells []string) string {
 	if row.how == nil {
 		return ""
@@ -120,7 +122,7 @@ func (v *VoucherCSV) noBalance(row *csvRow, cells []string) string {
 	return v.lacksBalance(column, cells)
 }
 
-// lacksBalance says what stands in a column of balances instead of one; "" for a file without it.
+// lacksBalance returns the message for a missing balance, or "" if the file lacks the column.
 func (v *VoucherCSV) lacksBalance(column string, cells []string) string {
 	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == column })
 	if at < 0 {
@@ -133,7 +135,7 @@ func (v *VoucherCSV) lacksBalance(column string, cells []string) string {
 	return v.columns[at].header + " is " + says + ": enter the remaining balance, or 0 for an empty card"
 }
 
-// amountOr is what a card begins with: its own column, or else value.
+// amountOr returns a card's initial balance from its own column, or else the value column.
 func (row *csvRow) amountOr(own Opt[int64]) (Opt[int64], *FieldError) {
 	if row.value == "" || own.Set && row.how == nil {
 		return own, nil
@@ -180,7 +182,7 @@ func (row *csvRow) finishDiscount() *FieldError {
 	return nil
 }
 
-// emptyValue says in the words of the file that a discount lacks its value; "" where something else is wrong.
+// emptyValue rewords a missing-value error with the file's header. It returns "" for other errors.
 func (v *VoucherCSV) emptyValue(row *csvRow, bad *FieldError) string {
 	header := v.Header("value")
 	if v.how == nil || header == "" || bad.Field != "value" || row.value != "" {
@@ -189,17 +191,17 @@ func (v *VoucherCSV) emptyValue(row *csvRow, bad *FieldError) string {
 	return header + " is empty: the row has a discount type but no value"
 }
 
-// nameCurrency says the currency of a discount that is not in the one here.
+// nameCurrency sets the discount's currency if it differs from the import's.
 func (row *csvRow) nameCurrency(d *Discount) {
 	if d.Currency == "" && d.HasAmounts() && (row.how == nil || row.gift.Currency != row.how.Currency) {
 		d.Currency = row.gift.Currency
 	}
 }
 
-// finishMetadata puts the metadata columns, whose values are strings, beside
-// the members of a column named metadata, which holds a JSON object.
+// finishMetadata merges the string metadata columns with the JSON object in the "metadata" column.
 func (row *csvRow) finishMetadata() *FieldError {
-	if len(row.metadata) == 0 || row.unseen && len(row.out.Metadata) == 0 { // texts under different names are always right
+	// strings under distinct keys are always valid
+	if len(row.metadata) == 0 || row.unseen && len(row.out.Metadata) == 0 {
 		return nil
 	}
 	w := writer{buf: row.text}

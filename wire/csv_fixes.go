@@ -8,49 +8,50 @@ import (
 	"strings"
 )
 
-// Corrections of single rows, which a request brings beside the file (ImportHints.Fix). What they say is read by itself:
-// money as people write it, and a day where it can be no other, or in the order of the file's days. They tell nothing about the cells of the file.
+// Row corrections, sent with the file in ImportHints.Fix. Their amounts are in major units, and
+// their dates must be unambiguous or follow the file's order. They do not affect format inference.
 
-// What a correction says in place of a column and its cell.
+// Actions that a correction can specify instead of column=value.
 const (
-	FixOn   = "on"   // the code works, whatever its row says
-	FixOff  = "off"  // it is switched off
-	FixSkip = "skip" // the row is left out
-	FixUndo = "undo" // the row's corrections before this one are taken back
+	FixOn   = "on"   // enable the code regardless of its row
+	FixOff  = "off"  // disable the code
+	FixSkip = "skip" // skip the row
+	FixUndo = "undo" // discard the row's earlier corrections
 	// FixShipping makes it a code for free shipping.
 	FixShipping = MeansShipping
 )
 
-// FixesMax bounds the corrections of a request, and FixBytesMax all of them together: they stand in its query, and its job keeps them.
+// FixesMax and FixBytesMax limit the count and total size of corrections, which are sent in the
+// query string and stored with the job.
 const (
 	FixesMax    = 200
 	FixBytesMax = 4000
 )
 
-// FixOfLine is what a correction of a line begins with.
+// FixOfLine returns the prefix of a correction for line.
 func FixOfLine(line int) string { return "line " + strconv.Itoa(line) + ":" }
 
 // fix is one correction.
 type fix struct {
 	text   string
-	does   string    // FixOn, FixOff, FixSkip, FixShipping or FixUndo; "" for one that has a cell
-	column csvColumn // that reads the cell
-	at     int       // the column of the file into which it is written instead; -1 for none
+	does   string    // FixOn, FixOff, FixSkip, FixShipping or FixUndo; "" if it sets a cell
+	column csvColumn // parses the cell
+	at     int       // file column to overwrite instead, or -1
 	cell   string
 	met    bool
-	holds  bool // no later one has replaced it
-	place  int  // among those of the request
+	holds  bool // not superseded
+	place  int  // position in the request
 }
 
-// fixes are those of a file.
 type fixes struct {
 	all   []*fix
-	wrong []string          // why others are not understood
-	byRow map[string][]*fix // by FixOfLine, or by the code in small letters
-	now   []*fix            // of the row that is being read
+	wrong []string          // messages for invalid corrections
+	byRow map[string][]*fix // keyed by FixOfLine or lowercase code
+	now   []*fix
 }
 
-// readFixes refuses too many. Those that cannot be understood refuse the file after its last row, when all its questions are put.
+// readFixes parses the corrections and enforces their limits. Invalid ones reject the file only
+// after the last row, so that all questions are collected.
 func (v *VoucherCSV) readFixes() (bad string) {
 	said := v.how.Fix
 	if len(said) > FixesMax || len(strings.Join(said, "")) > FixBytesMax {
@@ -83,7 +84,7 @@ func cutFix(text string) (row, name, cell string, sets bool) {
 	return strings.ToLower(strings.TrimSpace(where[:max(colon, 0)])), strings.TrimSpace(where[colon+1:]), cell, sets
 }
 
-// FixWithProducts returns a correction with what id makes of each product that it names.
+// FixWithProducts returns the correction with each product mapped through id.
 func FixWithProducts(text string, id func(said string) string) string {
 	_, name, cell, _ := cutFix(text)
 	if c, _ := newColumn(name, false); !hasWord(" except free_item ", name) && !hasWord(" applicable_to with_products without_products ", c.name) {
@@ -104,7 +105,7 @@ func (v *VoucherCSV) placeFix(f *fix, name string) bool {
 		f.column = csvColumn{header: name, name: name, set: set, fixed: true}
 		return true
 	}
-	c, _ := newColumn(name, false) // one that is refused has no name
+	c, _ := newColumn(name, false) // a rejected column has no name
 	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return foldName(c.header) == foldName(name) })
 	if at >= 0 {
 		c = v.columns[at]
@@ -112,7 +113,7 @@ func (v *VoucherCSV) placeFix(f *fix, name string) bool {
 		at = v.code
 	}
 	switch {
-	case foldName(name) == "", c.name == MeansPIN: // a job would keep it
+	case foldName(name) == "", c.name == MeansPIN: // the job would store the PIN
 		return false
 	case at >= 0 && (c.set == nil || c.name == "" || c.name == "code"):
 		f.at = at
@@ -124,7 +125,7 @@ func (v *VoucherCSV) placeFix(f *fix, name string) bool {
 	return true
 }
 
-// corrected finds the corrections of a row, and returns its cells without those that they replace.
+// corrected looks up the row's corrections and returns its cells with the replaced ones removed.
 func (v *VoucherCSV) corrected(cells []string) []string {
 	if v.fixes.byRow == nil {
 		return cells
@@ -139,7 +140,7 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 		for i := range v.columns {
 			if f.at == i {
 				own[i] = f.cell
-			} else if v.columns[i].header == "" { // a remark beside the table, which whoever corrects the row has seen
+			} else if v.columns[i].header == "" { // a margin note, which the correction's author has seen
 				own[i] = ""
 			} else if kind := v.how.kindOf(&v.columns[i], own[i]); kind != MeansCard && kind != MeansDiscount && f.replaces(&v.columns[i], own[i]) {
 				own[i] = ""
@@ -150,7 +151,7 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 	return own
 }
 
-// of returns those of a row's corrections that no later one has replaced, whether they name its code or its line.
+// of returns the corrections for a code or line that have not been superseded.
 func (s *fixes) of(code string, line int) (now []*fix) {
 	if s.byRow == nil {
 		return nil
@@ -172,14 +173,14 @@ func (s *fixes) of(code string, line int) (now []*fix) {
 	return now
 }
 
-// Corrects reports a row that a correction leaves out, or gives one of some columns, which have blanks between them.
+// Corrects reports whether a correction skips the row or sets one of the space-separated columns.
 func (v *VoucherCSV) Corrects(code string, line int, columns string) bool {
 	return slices.ContainsFunc(v.fixes.of(code, line), func(f *fix) bool {
 		return f.does == FixSkip || f.cell != "" && slices.Contains(strings.Fields(columns), f.column.name)
 	})
 }
 
-// topic is what a correction is about.
+// topic returns a key shared by corrections that supersede each other.
 func (f *fix) topic() string {
 	switch {
 	case f.does == FixOn, f.does == FixOff:
@@ -196,7 +197,8 @@ func (f *fix) givesThing() bool {
 	return f.does == FixShipping || f.cell != "" && hasWord(" free_item one_free_of one_free_in_every ", f.column.name) || f.column.name == "discount" && strings.HasPrefix(f.cell, "{")
 }
 
-// replaces reports a cell that says the same thing. 10 % and 5 EUR say the type of the discount, too.
+// replaces reports whether f overrides the cell. Values such as 10 % and 5 EUR also override the
+// discount type.
 func (f *fix) replaces(c *csvColumn, cell string) bool {
 	if f.givesThing() {
 		return hasWord(" value discount discount_type voucher_type type unit ", c.name)
@@ -212,11 +214,11 @@ func (f *fix) replaces(c *csvColumn, cell string) bool {
 	if hasWord(" holder segments ", f.column.name) && (strings.HasPrefix(c.name, "holder_") && c.name != "holder_only" || c.name == MeansAddressed) {
 		return true
 	}
-	const targets = " applicable_to collections " // else a code for one product of a department would be for all of it, too
+	// otherwise a code corrected to one product would still cover its collection
+	const targets = " applicable_to collections "
 	return c.name == f.column.name || hasWord(targets, c.name) && hasWord(targets, f.column.name)
 }
 
-// applyFixes reads the cells of the row's corrections.
 func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 	for _, f := range v.fixes.now {
 		switch {
@@ -240,7 +242,7 @@ func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 	return failed
 }
 
-// leftOutByHand says why a row is not read at all; "" for one that is.
+// leftOutByHand returns why the user skipped the row, or "".
 func (v *VoucherCSV) leftOutByHand() string {
 	switch {
 	case v.Struck():
@@ -251,21 +253,21 @@ func (v *VoucherCSV) leftOutByHand() string {
 	return ""
 }
 
-// Struck reports that a correction leaves out the row which was read last.
+// Struck reports whether a correction skips the last row read.
 func (v *VoucherCSV) Struck() bool {
 	return slices.ContainsFunc(v.fixes.now, func(f *fix) bool { return f.does == FixSkip })
 }
 
-// Declined reports that the row which was refused last is one of those whose codes an answer leaves out.
+// Declined reports whether the last rejected row was skipped by an answer.
 func (v *VoucherCSV) Declined() bool {
 	lacks := v.says.gap == gapOfMoney || v.says.gap == gapOfKind
 	return v.says.leftOut || lacks && v.how != nil && v.how.NoBalance == MeansSkip
 }
 
-// Corrected reports that the row which was read last has corrections.
+// Corrected reports whether the last row read has corrections.
 func (v *VoucherCSV) Corrected() bool { return len(v.fixes.now) > 0 }
 
-// strayFixes refuses corrections that belong to no row, after the last one.
+// strayFixes returns messages for invalid or unmatched corrections. Call it after the last row.
 func (v *VoucherCSV) strayFixes() (unclear []string) {
 	unclear = slices.Clone(v.fixes.wrong)
 	for _, f := range v.fixes.all {
@@ -276,7 +278,6 @@ func (v *VoucherCSV) strayFixes() (unclear []string) {
 	return unclear
 }
 
-// fixedDate reads the day of a correction.
 func (u *understanding) fixedDate(cell string, end bool) (t Time, wrong string) {
 	w, none, wrong := parseDate(cell)
 	order := orderOf(u.Dates)

@@ -8,39 +8,38 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Gaps: what single rows leave open by an empty cell. People mean something else by it than programs, so they are asked, and
-// ImportReading has the answers.
+// A gap is an ambiguous empty cell. People and programs mean different things by it, so the import
+// raises a question. ImportReading holds the answers.
 
-// gap is what a row leaves open.
 type gap uint8
 
 const (
 	noGap             gap = iota
-	gapOfLimit            // how often a discount can be used
-	gapOfMoney            // what a card has left
-	gapOfKind             // the same, of a row that may be a discount, too
-	gapOfValue            // whether its money is on a card or off an order
-	gapOfUnit             // the same, of a number that may be per cent, too
-	gapOfLimited          // the same as gapOfValue, of money that has a limit of uses beside it
-	gapOfUnknownLimit     // the same as gapOfLimit, but unlimited without an answer
+	gapOfLimit            // a discount's usage limit
+	gapOfMoney            // a card's balance
+	gapOfKind             // the balance of a row that may be a discount
+	gapOfValue            // card value or amount off
+	gapOfUnit             // card value, amount off or percentage
+	gapOfLimited          // like gapOfValue, with a usage limit
+	gapOfUnknownLimit     // like gapOfLimit, but unlimited without an answer
 )
 
 const (
 	// gapSamplesMax is how many rows with a gap are shown.
 	gapSamplesMax = 12
-	// drawnMin is how many codes of one length are taken for drawn ones, which are for one use each.
+	// drawnMin is the number of equal-length codes from which they are assumed to be generated and
+	// single-use.
 	drawnMin = 20
 )
 
-// gapSeen is the rows that have one kind of gap.
+// gapSeen counts and samples the rows with one kind of gap.
 type gapSeen struct {
 	rows    int64
 	first   []ImportValue
 	unsure  bool // one may be a discount, a percentage, or unlimited
-	lengths bool // their codes have several
+	lengths bool // the codes differ in length
 }
 
-// noteGap adds a row that has one.
 func (v *VoucherCSV) noteGap(g gap) {
 	if g == noGap {
 		return
@@ -58,7 +57,6 @@ func (v *VoucherCSV) noteGap(g gap) {
 	s.unsure = s.unsure || g == gapOfKind || g == gapOfUnit || g == gapOfUnknownLimit
 }
 
-// add notes the row that was read last.
 func (s *gapSeen) add(v *VoucherCSV) {
 	code := strings.TrimSpace(v.codeText)
 	if s.rows++; len(s.first) < gapSamplesMax {
@@ -67,7 +65,6 @@ func (s *gapSeen) add(v *VoucherCSV) {
 	s.lengths = s.lengths || len(shown(code)) != len(s.first[0].Code)
 }
 
-// gapDoubts are the questions about them.
 func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 	if s := &v.how.noKind; s.rows > 0 {
 		ways := []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}
@@ -103,8 +100,8 @@ func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 	return all
 }
 
-// withoutDebts returns the cells of a row whose balance is below zero as they were answered. Books write so what a shop owes, and
-// tills a card that was overdrawn.
+// withoutDebts applies the answer about negative balances. Ledgers use them for liabilities, and
+// POS systems for overdrawn cards.
 func (v *VoucherCSV) withoutDebts(cells []string) []string {
 	at := v.balance
 	if at < 0 || at >= len(cells) || !isBelowZero(cells[at]) {
@@ -126,7 +123,7 @@ func (v *VoucherCSV) withoutDebts(cells []string) []string {
 	return cells
 }
 
-// isBelowZero reports -12.50, 12.50- and (12.50).
+// isBelowZero matches -12.50, 12.50- and (12.50).
 func isBelowZero(cell string) bool {
 	if !strings.ContainsAny(cell, "-−(") {
 		return false
@@ -140,16 +137,16 @@ var signsOfDebt = strings.NewReplacer("-", "", "−", "", "(", "", ")", "")
 
 func unsigned(cell string) string { return signsOfDebt.Replace(FromSheet(cell)) }
 
-// hasNothingLeft reports a word for 0 under a balance. By "none" a person means that, and Python an empty cell: such a row is no
-// gap, so that no answer fills its card.
+// hasNothingLeft reports whether a balance cell is a word for 0. "none" may be 0 or Python's null,
+// so it is not a gap and no answer can refill the card.
 func (row *csvRow) hasNothingLeft(cell string) bool {
 	word := foldName(cell)
 	row.unread = row.unread || word == "none"
 	return hasWord(vocabulary.NothingLeftCells, word)
 }
 
-// lacksMoney finds a card that says what it had at first, and has nothing in the column of what is left. The amounts of the row
-// are not settled yet.
+// lacksMoney detects a card with an initial value but no balance. It runs before amounts are
+// resolved.
 func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
 	has := func(names string) bool {
 		return slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(names, m.column.name) })
@@ -177,7 +174,7 @@ func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
 	return gapOfKind
 }
 
-// fillKind finds a value of which nothing says what it is, and makes of it what was answered.
+// fillKind detects a value of unknown type and applies the answer, if any.
 func (v *VoucherCSV) fillKind(row *csvRow) gap {
 	if row.how == nil || v.paths || row.value == "" || row.out.Type+row.how.Type+row.discountType != "" || row.discount != nil || row.gift.Balance.Set ||
 		row.card.Balance.Set || row.card.Points.Set || slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(" gift_balance gift_amount ", m.column.name) }) {
@@ -218,15 +215,15 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 	return noGap
 }
 
-// isOnlyLimited reports a row that a limit of uses alone calls a discount. Tills give cards one, too, and as a discount their money
-// would be there anew for each use. Of one use it makes no difference.
+// isOnlyLimited reports whether only a usage limit above one suggests a discount. POS systems also
+// limit cards, and as a discount the full value would apply on every use.
 func (row *csvRow) isOnlyLimited() bool {
 	uses := &row.out.Redemption.Quantity
 	several := uses.Set && (uses.Null || uses.Value > 1) || row.most.Set && row.most != Some[int64](1) || row.usesLeft.Or(0) > 1 || row.single.Set && !row.single.Value
 	return several && !row.saysDiscount()
 }
 
-// settleWithGap is settle for a row that may lack its balance.
+// settleWithGap is csvRow.settle for a row that may lack its balance.
 func (row *csvRow) settleWithGap(g gap) *FieldError {
 	if g != gapOfMoney && g != gapOfKind {
 		return row.settle()
@@ -251,13 +248,15 @@ func (row *csvRow) settleWithGap(g gap) *FieldError {
 	switch {
 	case answer == MeansSpent, row.usedUp != "" && spent.Or(0) == 0:
 		row.gift.Balance, *spent = Some[int64](0), Opt[int64]{}
-	case spent.Or(0) > 0 || row.usedPart+row.usedAt == "" && row.out.Redemption.RedeemedQuantity.Or(0) == 0: // else nobody knows how much
+	// otherwise the amount spent is unknown
+	case spent.Or(0) > 0 || row.usedPart+row.usedAt == "" && row.out.Redemption.RedeemedQuantity.Or(0) == 0:
 		row.gift.Balance = Some(max(0, first-spent.Or(0)))
 	}
 	return nil
 }
 
-// takeSpent reads what was used of a card that has no balance. Beside one that cell is a note.
+// takeSpent parses the amount spent from a card without a balance. With a balance, that cell is
+// metadata.
 func (row *csvRow) takeSpent() *FieldError {
 	if f, wrong := parseFigure(row.spent); wrong != "" || f.percent || currenciesOf(f.currency) == "" && (f.currency != "" || !f.marked) {
 		return under(row.spentIn.header, says(row.spent, "does not give the amount spent, so the remaining balance is unknown: add it as a correction"))
@@ -266,7 +265,7 @@ func (row *csvRow) takeSpent() *FieldError {
 	return csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })(row, row.spent)
 }
 
-// fillLimit finds a discount of which nothing says how often it can be used, and gives it the limit that was answered.
+// fillLimit detects a discount without a usage limit and applies the answer, if any.
 func (row *csvRow) fillLimit() gap {
 	r := &row.out.Redemption
 	if row.how == nil {
@@ -310,8 +309,8 @@ func (row *csvRow) fillLimit() gap {
 	return gapOfLimit
 }
 
-// fillZero makes of a limit of 0 what was answered. A till writes it beside cards, too, whose balance says what is left. asks
-// reports a row that the question is about.
+// fillZero applies the answer about a limit of 0 and reports whether the question concerns this
+// row. POS systems also write 0 for cards, which are limited by balance.
 func (row *csvRow) fillZero() (asks bool, bad *FieldError) {
 	if row.zero == nil {
 		return false, nil

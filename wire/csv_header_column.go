@@ -10,10 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// metadataPrefix begins the name of a column that is metadata, whatever it is called.
+// metadataPrefix forces a column to be imported as metadata.
 const metadataPrefix = "metadata."
 
-// newVoucherCSV says what each column of a header means.
 func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*VoucherCSV, error) {
 	v := &VoucherCSV{rows: rows, code: -1, balance: -1, line: line, zone: time.UTC, how: how}
 	if bad := v.readHeader(header); bad != "" {
@@ -31,7 +30,7 @@ func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*V
 	return v, nil
 }
 
-// readHeader finds all columns. It returns the first reason for which the file is refused.
+// readHeader maps the columns and returns the first reason to reject the file.
 func (v *VoucherCSV) readHeader(header []string) (first string) {
 	seen, misspelt := make(map[string]bool), make(map[int]string)
 	for i, name := range header {
@@ -42,14 +41,14 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 		c, bad := newColumn(strings.TrimSpace(name), v.how == nil)
 		folded := foldName(name)
 		if known, ok := pathColumn(name, header); ok && v.how != nil {
-			c, bad, folded, v.paths = known, "", name, true // it may stand beside its other name
+			c, bad, folded, v.paths = known, "", name, true // may coexist with its alias
 		}
 		if m := v.how.meaningOf(c.header); m != nil && (m.Means == MeansUnlimited || m.Means == MeansOnce) {
 			v.unlimited = m.Means == MeansUnlimited
 		} else if m != nil {
 			c, bad = meantColumn(c.header, m), ""
 		}
-		if c.misspelt && v.how != nil && first == "" { // the other columns may show what it is
+		if c.misspelt && v.how != nil && first == "" { // other columns may disambiguate it
 			misspelt[i], bad = bad, ""
 		}
 		if c.header != "" && (c.set != nil && seen[folded] || slices.ContainsFunc(v.columns, func(o csvColumn) bool { return o.key == c.key })) {
@@ -81,7 +80,7 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 	return first
 }
 
-// stillMisspelt returns the first of some reasons, by their columns, but for that of the column which has turned out to have the codes.
+// stillMisspelt returns the first misspelling message, ignoring the column chosen for codes.
 func (v *VoucherCSV) stillMisspelt(reasons map[int]string) (first string) {
 	for i := range v.columns {
 		if i == v.code {
@@ -93,8 +92,8 @@ func (v *VoucherCSV) stillMisspelt(reasons map[int]string) (first string) {
 	return first
 }
 
-// forgetBegan takes what cards began with for a column that nobody knows: without a balance, it
-// may be all that they have.
+// forgetBegan unmaps initial balance columns. Without a balance column, they may hold the current
+// value.
 func (v *VoucherCSV) forgetBegan() {
 	for i := range v.columns {
 		if v.columns[i].name == "began" {
@@ -103,7 +102,7 @@ func (v *VoucherCSV) forgetBegan() {
 	}
 }
 
-// newColumn says what a header means, or why the file is refused for it.
+// newColumn maps a header to a column, or returns why it is rejected.
 func newColumn(header string, early bool) (c csvColumn, bad string) {
 	m := meaningOfColumn(header, early)
 	c = csvColumn{header: header, key: header, plain: header, name: m.name, first: hasWord(vocabulary.FirstColumns, foldName(header)), twin: -1}

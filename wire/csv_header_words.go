@@ -7,23 +7,23 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Names of columns that say more than they have to: Card balance, voucher_expiry_date, amount_cents.
+// Headers with redundant words: Card balance, voucher_expiry_date, amount_cents.
 
 const (
-	// ofThings are the columns that mean the same behind such a word. A card's type may be plastic, and a discount's
-	// limit money.
+	// ofThings lists columns whose meaning survives a prefix such as "card". Others do not: a
+	// card's type may be "plastic", and a discount's limit an amount.
 	ofThings  = " value gift_balance currency expiration_date start_date active blocked status redeemed_quantity redemption_per_customer minimum_order_amount "
 	ofCoupons = " discount_type redemption_quantity "
 )
 
-// shortHeader finds the column that a longer name means; ok is false where nothing stands beside a name that is known. cents says
-// that its money is in the smallest unit.
+// shortHeader maps a header that extends a known name; ok is false otherwise. cents reports minor
+// units.
 func shortHeader(header string) (name string, m meaning, cents, ok bool) {
 	said, cents := withoutCentWords(words(header))
 	if n := len(said); inUTC(header) {
 		said = said[:n-1]
 	}
-	only := false // the name of a coupon's column would mean something else
+	only := false // coupon-only columns do not apply
 	for len(said) > 1 && hasWord(vocabulary.ThingWords, said[0]) && !knownAmount(strings.Join(said, "")) {
 		only = only || hasWord(vocabulary.CardThingWords, said[0])
 		said = said[1:]
@@ -38,7 +38,7 @@ func shortHeader(header string) (name string, m meaning, cents, ok bool) {
 		}
 	}
 	switch {
-	case m.name == "type" && !only && len(said) < len(words(header)): // or where a coupon is for
+	case m.name == "type" && !only && len(said) < len(words(header)): // or the coupon's scope
 		return name, meaning{name: "unit"}, false, true
 	case cents:
 		ok = unitOfMoney(m.name, foldName(name))
@@ -51,7 +51,7 @@ func shortHeader(header string) (name string, m meaning, cents, ok bool) {
 	return name, m, cents, ok
 }
 
-// withoutCentWords cuts the last words of a name if they say that its money is in the smallest unit.
+// withoutCentWords strips a suffix such as "in cents".
 func withoutCentWords(said []string) (_ []string, cents bool) {
 	n := len(said)
 	switch {
@@ -63,13 +63,13 @@ func withoutCentWords(said []string) (_ []string, cents bool) {
 	return said[:n-1], true
 }
 
-// inUTC reports a column whose moments are in UTC: Expires (UTC).
+// inUTC matches headers such as "Expires (UTC)".
 func inUTC(header string) bool {
 	said := words(header)
 	return len(said) > 1 && hasWord(" utc gmt ", said[len(said)-1])
 }
 
-// usesIn finds the column that a sentence means: Maximum number of uses per customer.
+// usesIn maps a phrase such as "Maximum number of uses per customer" to a column.
 func usesIn(said []string) string {
 	const limit, use, past, persons, others = vocabulary.UsesLimitWords, vocabulary.UsesWords, vocabulary.UsesPastWords, vocabulary.UsesPersonWords, vocabulary.UsesOtherWords
 	has := func(list string) bool {
@@ -90,7 +90,7 @@ func usesIn(said []string) string {
 	return ""
 }
 
-// columnsOfFiles are names that mean something above cells, and nothing as a field of JSON.
+// columnsOfFiles holds aliases that are valid as headers but not as JSON fields.
 var columnsOfFiles = map[string]string{
 	"unit":         vocabulary.UnitNames,
 	"valid":        vocabulary.ValidNames,
@@ -98,7 +98,6 @@ var columnsOfFiles = map[string]string{
 	"usable":       vocabulary.UsableNames,
 }
 
-// columnOfFile finds the column of columnsOfFiles; "" for none.
 func columnOfFile(folded string) string {
 	for name, others := range columnsOfFiles {
 		if isName(others, folded) {
@@ -108,22 +107,20 @@ func columnOfFile(folded string) string {
 	return ""
 }
 
-// knownAmount reports a name that needs no shorter one.
+// knownAmount reports whether a name is recognized without shortening.
 func knownAmount(folded string) bool {
 	return isName(vocabulary.DiscountNames, folded) || meaningOf(ofCode, folded).name != ""
 }
 
 const (
-	// cardColumns are those that cards alone have.
 	cardColumns = " gift_amount gift_balance began "
 )
 
-// isDiscount reports a column of what a code takes off.
 func (c *csvColumn) isDiscount() bool {
 	return c.name == "discount" || c.name == "discount_type" || isName(vocabulary.DiscountNames, foldName(c.plain))
 }
 
-// settleLeft finds what Left and Used say: of cards it is money.
+// settleLeft maps "Left" and "Used" columns, which hold amounts for cards.
 func (v *VoucherCSV) settleLeft() {
 	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() })
 	amount := v.how.Type != VoucherDiscount && slices.ContainsFunc(v.columns, func(c csvColumn) bool { return isName(vocabulary.AmountNames, foldName(c.plain)) })
@@ -155,7 +152,7 @@ func (v *VoucherCSV) settleLeft() {
 	}
 }
 
-// csvActivated is for a column that says of a card whether it works, or since when.
+// csvActivated parses a card's activation flag or date.
 func csvActivated(row *csvRow, cell string) *FieldError {
 	if row.isDay(cell) {
 		row.metadata = append(row.metadata, csvMember{row.column.key, cell})
@@ -164,8 +161,8 @@ func csvActivated(row *csvRow, cell string) *FieldError {
 	return row.flag(cell, func(r *csvRow) *Opt[bool] { return &r.out.Active })
 }
 
-// csvSpentOf is csvSpent for cards. Where the file says what they have left, it is a note; for a discount among them
-// see settleSpent.
+// csvSpentOf is csvSpent for cards. If the file has balances, the cell is metadata; see settleSpent
+// for discounts in such files.
 func csvSpentOf(told bool) func(*csvRow, string) *FieldError {
 	spent := csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })
 	return func(row *csvRow, cell string) *FieldError {

@@ -9,11 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Headers as people write them: Balance (EUR), Discount %, Gift card number. What a name can mean depends on the
-// others of the file: Amount is the value of a code unless another column is.
+// Handwritten headers: Balance (EUR), Discount %, Gift card number. Their meaning depends on the
+// other columns: Amount is the code's value unless another column is.
 
-// plainHeader is a name without its unit, the form of its cells and the mark of a footnote: Balance (EUR),
-// Valid until (dd.mm.yyyy)*. The unit is as it was written.
+// plainHeader strips a unit, format hint or footnote mark, as in "Balance (EUR)" or "Valid until
+// (dd.mm.yyyy)*". The unit is returned verbatim.
 func plainHeader(header string) (name, unit string) {
 	name = strings.TrimRightFunc(header, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("*¹²³:", c) })
 	if open := strings.LastIndexAny(name, "(["); open > 0 && strings.ContainsAny(name[len(name)-1:], ")]") {
@@ -23,7 +23,7 @@ func plainHeader(header string) (name, unit string) {
 			name = name[:open]
 		case strings.HasSuffix(strings.TrimRight(name[:open], " "), "\n") && meaningOfColumn(name[:open], false).name == "code": // a remark in a line of its own
 			name = name[:open]
-		default: // Limit (per customer) is another thing
+		default: // "Limit (per customer)" is a different column
 			return header, ""
 		}
 	} else if at := strings.LastIndexFunc(name, unicode.IsSpace); at > 0 {
@@ -38,7 +38,7 @@ func plainHeader(header string) (name, unit string) {
 	return strings.TrimSpace(name), unit
 }
 
-// unitOf returns a text that is % or a currency: its code, its sign or its short form, as EUR, €, Ft and kr.
+// unitOf returns text if it is % or a currency (EUR, €, Ft, kr), and "" otherwise.
 func unitOf(text string) string {
 	if text == "%" || currenciesOf(text) != "" && (text == strings.ToUpper(text) || !hasWord(spelling.WordsLikeCurrencies, strings.ToLower(text))) {
 		return text
@@ -46,13 +46,13 @@ func unitOf(text string) string {
 	return ""
 }
 
-// unitOfMoney reports a name beside which a currency, or %, is one.
+// unitOfMoney reports whether a column can have a currency or % as its unit.
 func unitOfMoney(name, folded string) bool {
 	return hasWord(" value discount gift_amount gift_balance discount_amount_limit redeemed_amount minimum_order_amount maximum_order_amount ", name) ||
 		isName(vocabulary.AmountNames, folded) || isName(vocabulary.DiscountNames, folded)
 }
 
-// otherCode finds the column of codes where none has a name of its table; -1 for none.
+// otherCode finds the code column when none has a standard name, or returns -1.
 func (v *VoucherCSV) otherCode() int {
 	called := func(names string) int {
 		return slices.IndexFunc(v.columns, func(c csvColumn) bool { return isName(names, foldName(c.plain)) })
@@ -66,7 +66,7 @@ func (v *VoucherCSV) otherCode() int {
 	}) {
 		at = called(vocabulary.CardNames)
 	}
-	if at < 0 && v.has(" gift_balance ") { // of a till that writes the number of a card and what it has left
+	if at < 0 && v.has(" gift_balance ") { // a POS export of card numbers and balances
 		at = called(vocabulary.NumberNames)
 	}
 	if at >= 0 {
@@ -76,17 +76,17 @@ func (v *VoucherCSV) otherCode() int {
 	return at
 }
 
-// isCardName reports a column of codes that is called a card, or a certificate: what it is worth in money can be spent in parts.
+// isCardName reports whether the code header suggests cards or certificates, which can be partially
+// spent.
 func isCardName(name string) bool {
 	return isName(vocabulary.CardNumberNames, foldName(name)) || slices.ContainsFunc(words(name), func(word string) bool { return isName(vocabulary.CardWords, word) })
 }
 
-// isGiftName reports a column of codes that are gift cards.
 func isGiftName(name string) bool {
 	return isName(vocabulary.GiftCardNames, foldName(name)) || slices.Contains(words(name), "gift")
 }
 
-// numbersThings reports a name like Gift voucher no.
+// numbersThings matches headers such as "Gift voucher no."
 func numbersThings(said []string) bool {
 	thing, number := false, false
 	for _, word := range said {
@@ -99,7 +99,7 @@ func numbersThings(said []string) bool {
 	return thing && number
 }
 
-// settleHeader finds what the columns mean together.
+// settleHeader maps columns whose meaning depends on the others.
 func (v *VoucherCSV) settleHeader() {
 	is := func(names ...string) func(csvColumn) bool {
 		return func(c csvColumn) bool { return slices.Contains(names, c.name) }
@@ -109,7 +109,7 @@ func (v *VoucherCSV) settleHeader() {
 	}
 	if v.how.Type == "" && v.code >= 0 && !slices.ContainsFunc(v.columns, is("discount", "discount_type", "type", "voucher_type")) {
 		if isGiftName(v.columns[v.code].plain) {
-			v.how.Type = VoucherGift // whose value is money that is left
+			v.how.Type = VoucherGift // the value is a balance
 		}
 		v.how.ofCards = isCardName(v.columns[v.code].plain)
 	}
@@ -121,7 +121,7 @@ func (v *VoucherCSV) settleHeader() {
 	v.settleProgram(slices.ContainsFunc(v.columns, is("value", "discount", "discount_type", "gift_amount", "gift_balance", "loyalty_points", "loyalty_balance")))
 	if uses := slices.IndexFunc(v.columns, is("spent")); uses >= 0 && slices.ContainsFunc(v.columns, is("redemption_quantity", "redemption_per_customer", "once_per_customer", "single_use", "uses_left")) && v.how.Type != VoucherGift &&
 		!slices.ContainsFunc(v.columns, is("redeemed_quantity", "gift_balance", "gift_amount", "loyalty_balance", "loyalty_points")) {
-		c := &v.columns[uses] // beside a limit of uses
+		c := &v.columns[uses] // next to a usage limit
 		c.name, c.set, c.needed, c.spends = "redeemed_quantity", setterOf("redeemed_quantity"), false, true
 	}
 	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return !c.meant && is("value", "gift_amount")(c) }) {
@@ -130,10 +130,10 @@ func (v *VoucherCSV) settleHeader() {
 	v.settleWorth()
 }
 
-// settleWorth finds the column that says what a code is worth, where none is called so. One for per cent may stand beside one
-// for money.
+// settleWorth finds the value column when none has that name. Percentages and amounts may have
+// separate columns.
 func (v *VoucherCSV) settleWorth() {
-	// Alone, an amount may be how many uses there are.
+	// On its own, "amount" may be a usage count.
 	ofMoney := v.how.Type == VoucherGift || slices.ContainsFunc(v.columns, func(c csvColumn) bool {
 		return slices.Contains([]string{"discount_type", "type", "unit", "voucher_type", "gift_balance"}, c.name)
 	})
@@ -168,7 +168,7 @@ func csvValueOrDiscount(row *csvRow, cell string) *FieldError {
 	return csvValue(row, cell)
 }
 
-// csvEither is for one of two columns with what a code takes off, per cent or money.
+// csvEither parses one of two mutually exclusive discount columns.
 func csvEither(row *csvRow, cell string) *FieldError {
 	if f, wrong := parseFigure(cell); isPlaceholder(cell) || wrong == "" && f.point.digits == 0 && f.comma.digits == 0 {
 		return nil
@@ -179,7 +179,7 @@ func csvEither(row *csvRow, cell string) *FieldError {
 	return csvValue(row, cell)
 }
 
-// orCustomers says where a list of customers belongs, for a header that may be one.
+// orCustomers returns a hint if the header looks like a customer file.
 func orCustomers(header []string) string {
 	if slices.ContainsFunc(header, func(name string) bool {
 		return foldName(name) == "email" || hasWord(vocabulary.NamesOf(vocabulary.Customers, "email"), foldName(name))
@@ -190,12 +190,12 @@ func orCustomers(header []string) string {
 }
 
 const (
-	// tierColumn is the name of such a column, which is metadata of all codes but loyalty cards.
+	// tierColumn is imported as metadata except for loyalty cards.
 	tierColumn = "tier"
 )
 
-// settleProgram finds the columns of a list of loyalty cards. valued says that the file says in another column
-// what its codes are worth.
+// settleProgram maps loyalty card columns. The argument reports whether another column holds the
+// codes' value.
 func (v *VoucherCSV) settleProgram(valued bool) {
 	for i := range v.columns {
 		c := &v.columns[i]
@@ -211,7 +211,6 @@ func (v *VoucherCSV) settleProgram(valued bool) {
 	}
 }
 
-// listed names columns in a message.
 func listed(header []string) string {
 	const most = 12
 	var names []string

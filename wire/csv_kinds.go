@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// What a code is, and what it takes off, as programs and people say it.
+// Parsing of voucher and discount types.
 
-// voucherKinds are the types of vouchers, folded and as programs write them in each row.
+// voucherKinds maps exact and folded names to voucher types.
 var voucherKinds = map[string]string{
 	VoucherDiscount: VoucherDiscount, "discountvoucher": VoucherDiscount, "discount": VoucherDiscount,
 	VoucherGift: VoucherGift, "giftvoucher": VoucherGift, "gift": VoucherGift,
@@ -36,9 +36,9 @@ func csvVoucherType(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// kindOfCode reads a gift card or a discount as people call them; "" for any other cell.
+// kindOfCode maps an informal word for a gift card or discount to its type, or returns "".
 func kindOfCode(cell string) string {
-	const bytesMax = 40 // a sentence is none
+	const bytesMax = 40 // excludes sentences
 	if len(cell) > bytesMax || strings.ContainsAny(cell, digits) {
 		return ""
 	}
@@ -51,8 +51,7 @@ func kindOfCode(cell string) string {
 	return ""
 }
 
-// csvType reads a column that some fill with the kind of the voucher and others with that
-// of the discount.
+// csvType parses a column that may hold the voucher type or the discount type.
 func csvType(row *csvRow, cell string) *FieldError {
 	err := csvVoucherType(row, cell)
 	if err == nil || row.discountType != "" {
@@ -68,7 +67,7 @@ func csvType(row *csvRow, cell string) *FieldError {
 
 func csvDiscountType(row *csvRow, cell string) *FieldError {
 	values := []string{DiscountAmount, DiscountPercent, DiscountFixed, DiscountUnit}
-	if slices.Contains(values, cell) { // as programs write it, in each row
+	if slices.Contains(values, cell) { // fast path
 		if cell == DiscountFixed { // in a shop's own table this usually means an amount off
 			row.misses(row.column, cell)
 		}
@@ -91,7 +90,8 @@ func csvDiscountType(row *csvRow, cell string) *FieldError {
 	return unknownValue(cell, values)
 }
 
-// kindInWords reads the type of a discount: Percentage off, Fixed cart discount, € off. It is "" where nobody can tell.
+// kindInWords parses a discount type such as "Percentage off", "Fixed cart discount" or "€ off". It
+// returns "" if unsure.
 func kindInWords(cell string) string {
 	cell = strings.ToLower(cell)
 	percent, money, fixed, besides := strings.Contains(cell, "%"), false, false, false
@@ -120,7 +120,7 @@ func kindInWords(cell string) string {
 	return ""
 }
 
-// moneyIn is the currency in words such as € off and Dollar amount; "" for none.
+// moneyIn returns the currency in a phrase such as "€ off" or "Dollar amount", or "".
 func moneyIn(cell string) string {
 	for _, word := range strings.FieldsFunc(strings.ToLower(cell), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) }) {
 		switch {
@@ -135,7 +135,7 @@ func moneyIn(cell string) string {
 	return ""
 }
 
-// csvUnit is for a column that says what the number beside it is: %, EUR, Prozent. Anything else there is a note.
+// csvUnit parses the value's unit: %, EUR, Prozent. Other text becomes metadata.
 func csvUnit(row *csvRow, cell string) *FieldError {
 	switch kind := kindInWords(cell); {
 	case unitOf(strings.TrimSpace(cell)) != "" && kind != DiscountPercent && (row.how.Type == VoucherGift || row.how.ofCards):
@@ -157,12 +157,14 @@ func csvUnit(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// paysByCard reports money in a list whose column of codes is called a card. A discount of it would be gone with the first order.
+// paysByCard reports whether f is an amount in a file of cards. As a discount, its remainder would
+// be lost after one order.
 func (row *csvRow) paysByCard(f *numeral) bool {
 	return row.how.ofCards && row.negative == "" && row.how.Discount == "" && !f.percent && row.valued.unit != "%" && (f.currency != "" || row.valued.unit != "" || row.unit != "")
 }
 
-// calledCard returns the note that calls the code a gift card. What somebody has declared a note calls it nothing.
+// calledCard returns the metadata cell that labels the code a gift card. Columns explicitly mapped
+// to metadata are ignored.
 func (row *csvRow) calledCard(columns []csvColumn) (note csvMember, is bool) {
 	for _, m := range row.metadata {
 		if kindOfCode(m.value) == VoucherGift && slices.ContainsFunc(columns, func(c csvColumn) bool { return c.header == m.key && c.name == "" }) {
@@ -172,13 +174,13 @@ func (row *csvRow) calledCard(columns []csvColumn) (note csvMember, is bool) {
 	return note, false
 }
 
-// calledDiscount reports a row that says that it takes something off: by £5 off, by Coupon in any column, or by a limit or a
-// condition, which lists give to no cards.
+// calledDiscount reports whether the row suggests a discount: "£5 off", "Coupon" in any column, a
+// limit or a condition.
 func (row *csvRow) calledDiscount() bool {
 	return row.out.Redemption.Quantity.Set || row.most.Set || row.usesLeft.Set || row.single.Set || row.saysDiscount()
 }
 
-// saysDiscount is calledDiscount without the limit of all uses.
+// saysDiscount is like calledDiscount but ignores the total usage limit.
 func (row *csvRow) saysDiscount() bool {
 	return row.negative != "" || row.valued.isDiscount() || row.valued.plain == MeansAmount || row.out.Redemption.PerCustomer.Set ||
 		row.once.Set || !row.out.Conditions.Empty() ||
@@ -186,8 +188,8 @@ func (row *csvRow) saysDiscount() bool {
 		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherDiscount })
 }
 
-// mayBeCard refuses money that is taken for a discount since nothing says otherwise, where it may be that of a card: as a
-// discount it would be gone with the first order, or work although the card was never sold.
+// mayBeCard rejects an assumed discount that may be a card. As a discount it would be consumed by
+// one order, or work although the card was never sold.
 func (v *VoucherCSV) mayBeCard(row *csvRow, cells []string) string {
 	if !row.supposed || row.valued.isDiscount() {
 		return ""

@@ -9,29 +9,28 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Lists with cards and discounts side by side: words for kinds that nobody knows, which are asked about one by one, and columns
-// that only some kinds fill.
+// Files that mix cards and discounts: questions about unrecognized type names, and columns used by
+// only some types.
 
 const (
-	// strangeMax is how many words of a list are asked about.
+	// strangeMax limits the type questions per file.
 	strangeMax = 24
-	// shippingUnit is the product that every project knows as shipping.
+	// shippingUnit is the built-in shipping product.
 	shippingUnit = "prod_5h1pp1ng"
 )
 
-// strange is a cell that may say what kind of code its row has, in words that nobody knows.
+// strange is a cell that may hold an unrecognized type name.
 type strange struct {
 	column *csvColumn
 	cell   string
 }
 
-// strangeSeen is the rows that have one.
 type strangeSeen struct {
 	strange
 	gapSeen
 }
 
-// kindOf returns what was answered about a cell; "" for nothing.
+// kindOf returns the answer for a type cell, or "".
 func (u *understanding) kindOf(c *csvColumn, cell string) string {
 	if u == nil {
 		return ""
@@ -44,7 +43,7 @@ func (u *understanding) kindOf(c *csvColumn, cell string) string {
 	return ""
 }
 
-// takesKind reads a cell about which somebody has answered, or that needs no question. It is false for any other.
+// takesKind applies a type cell that is answered or needs no question, and reports whether it did.
 func (v *VoucherCSV) takesKind(row *csvRow, c *csvColumn, cell string, cells []string) bool {
 	means := row.how.kindOf(c, cell)
 	if means == "" && v.shipsFree(c, cell, cells) {
@@ -63,7 +62,8 @@ func (v *VoucherCSV) takesKind(row *csvRow, c *csvColumn, cell string, cells []s
 	return true
 }
 
-// shipsFree reports a kind that says free shipping and nothing else, in a row without an amount: that may be a limit, or a discount besides.
+// shipsFree reports whether the type is exactly "free shipping" and the row has no amount, which
+// could be a cap or another discount.
 func (v *VoucherCSV) shipsFree(c *csvColumn, cell string, cells []string) bool {
 	if v.how == nil || !c.saysKind() || !strings.ContainsAny(cell, " _-") || strings.ContainsAny(cell, digits) {
 		return false
@@ -89,7 +89,7 @@ func leftOutFor(c *csvColumn, cell string) string {
 	return fmt.Sprintf("%s is %q, so the row is skipped, based on your answer", c.header, shown(cell))
 }
 
-// misses notes a cell that its column has not understood.
+// misses records a cell that failed to parse.
 func (row *csvRow) misses(c *csvColumn, cell string) {
 	row.unread = row.unread || c.name == "gift_balance"
 	if c.saysKind() && CellValue(cell) != "" && row.strange.column == nil {
@@ -97,7 +97,6 @@ func (row *csvRow) misses(c *csvColumn, cell string) {
 	}
 }
 
-// noteStrange adds a row that has such a cell.
 func (v *VoucherCSV) noteStrange(s strange) {
 	if s.column == nil || v.how == nil {
 		return
@@ -115,8 +114,8 @@ func (v *VoucherCSV) noteStrange(s strange) {
 	}
 }
 
-// noteStrangeAsWritten is noteStrange for the cells that a row has before its corrections. Else a correction would take a
-// question away whose answer the request has, and refuse the file.
+// noteStrangeAsWritten calls noteStrange for the uncorrected cells. Otherwise a correction could
+// remove a question that the request answers, which would reject the file.
 func (v *VoucherCSV) noteStrangeAsWritten(cells []string) {
 	row := csvRow{out: new(VoucherImport), zone: v.zone, how: v.how}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
@@ -131,8 +130,8 @@ func (v *VoucherCSV) noteStrangeAsWritten(cells []string) {
 	v.noteStrange(row.strange)
 }
 
-// kindDoubts are the questions about them. A column that may be of anything has them where it tells the kind of other rows, or has
-// the short forms of a till.
+// kindDoubts returns questions about unrecognized types. A generic column raises them only if it
+// holds other rows' types or POS abbreviations.
 func (v *VoucherCSV) kindDoubts() (all []Doubt) {
 	const shortMax = 3
 	for _, s := range v.strange {
@@ -174,7 +173,7 @@ func saysProducts(cell string) bool {
 	return slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ProductKinds, word) })
 }
 
-// shareWorth lets each column of per cent or money hold for the rows that fill it, where somebody has named one.
+// shareWorth makes the value columns alternatives if the user mapped one of them.
 func (v *VoucherCSV) shareWorth() {
 	if !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "value" }) {
 		return
@@ -186,7 +185,7 @@ func (v *VoucherCSV) shareWorth() {
 	}
 }
 
-// asAnswered makes a row what was said of its kind and its columns. Its amounts are not settled yet.
+// asAnswered applies the answers about the row's type and columns, before amounts are resolved.
 func (v *VoucherCSV) asAnswered(row *csvRow) {
 	if v.how == nil || row.kind == "" && row.given == nil && len(v.how.Meanings) == 0 {
 		return
@@ -215,7 +214,7 @@ func (v *VoucherCSV) asAnswered(row *csvRow) {
 		slices.ContainsFunc(v.columns, func(c csvColumn) bool {
 			return c.meant && hasWord(" redemption_quantity redemption_per_customer once_per_customer ", c.name)
 		}) {
-		row.byNobody = true // whoever named the column knows that the file does not say who has used a code
+		row.byNobody = true // mapping the column accepts that past users are unknown
 	}
 }
 
@@ -223,7 +222,8 @@ func isOfCard(m csvMoney) bool {
 	return m.column.name == "gift_amount" || m.column.name == "gift_balance"
 }
 
-// withoutCard reads the columns of cards beside a discount. A till writes 0.00 there, or the money that it takes off.
+// withoutCard reinterprets card columns in a discount row, where POS systems write 0.00 or the
+// amount off.
 func (row *csvRow) withoutCard() {
 	row.money = slices.DeleteFunc(row.money, func(m csvMoney) bool {
 		return isOfCard(m) && m.figure.point.digits == 0 && m.figure.comma.digits == 0 && (row.out.Type != "" || m.column.name == "gift_amount")
@@ -235,11 +235,12 @@ func (row *csvRow) withoutCard() {
 	switch first := row.money[at]; {
 	case row.value != "" && row.valued.fixed:
 	case row.value != "" && first.column.name == "gift_balance" && !first.figure.marked && first.figure.currency == "" && first.cell != row.value && !row.usesLeft.Set:
-		row.usesLeft, row.inPhrase = Some(first.figure.point.digits), true // under Left a card has money, and a discount uses
+		// "Left" is a balance for cards and a count for discounts
+		row.usesLeft, row.inPhrase = Some(first.figure.point.digits), true
 		row.money = slices.Delete(row.money, at, at+1)
 		return
 	case row.value != "", slices.ContainsFunc(row.money, func(m csvMoney) bool { return isOfCard(m) && m.cell != first.cell }):
-		return // it says two things, and is refused
+		return // conflicting values, rejected later
 	default:
 		if row.value, row.valued, row.inWords = first.cell, first.column, true; row.discountType == "" {
 			row.discountType = DiscountAmount
@@ -248,7 +249,8 @@ func (row *csvRow) withoutCard() {
 	row.money = slices.DeleteFunc(row.money, isOfCard)
 }
 
-// overfull is for a card that has more left than it had at first. Where somebody has named one of the two columns, it was topped up.
+// overfull handles a balance above the initial value. If the user mapped either column, it counts
+// as a top-up.
 func (v *VoucherCSV) overfull(row *csvRow) string {
 	g := row.out.Gift
 	if g == nil || v.how == nil || !g.Amount.Set || g.Balance.Or(0) <= g.Amount.Value || !v.how.Answered() {
@@ -263,7 +265,7 @@ func (v *VoucherCSV) overfull(row *csvRow) string {
 		Money(g.Balance.Value, currency), Money(g.Amount.Value, currency), "gift_amount")).Error()
 }
 
-// withoutWords cuts the words of two lists from the beginning of a text. said reports one of the first.
+// withoutWords strips leading words found in either list, and reports whether any was in the first.
 func withoutWords(text, list, besides string) (rest string, said bool) {
 	for {
 		word, after, more := strings.Cut(strings.TrimLeft(text, " ("), " ")
@@ -275,7 +277,7 @@ func withoutWords(text, list, besides string) (rest string, said bool) {
 	}
 }
 
-// IsLimit reports a cell that can say how often a code can be used: 100, once, unlimited, 1 per customer.
+// IsLimit reports whether cell can be a usage limit: 100, once, unlimited, 1 per customer.
 func IsLimit(cell string) bool {
 	return isNoLimit(cell) || (&csvRow{out: new(VoucherImport)}).usesInWords(cell)
 }

@@ -9,16 +9,17 @@ import (
 	"github.com/scrip-engine/scrip/internal/messages"
 )
 
-// Rows that become a code, and that somebody should look at before.
+// Warnings for valid rows that need review before import.
 
-// Freed reports that the row which was read last is worth a look: it was used before and has no limit since its cells tell none,
-// it is money off for its minus alone, or its value or its end is read from a phrase.
+// Freed reports whether the last row read needs review: it is used but unlimited by default, is a
+// discount only because of a minus sign, or has a value or expiration parsed from a phrase.
 func (v *VoucherCSV) Freed() bool { return v.freed }
 
-// RestsOn is the kind of the question whose answer has said what the row that was read last gives, or that it has no limit; "" for none.
+// RestsOn returns the kind of question whose answer set the last row's type or removed its limit,
+// or "".
 func (v *VoucherCSV) RestsOn() string { return v.says.rests }
 
-// Unread names a cell of the row that was read last which is a note, and may say that the code is worth less; "" for none.
+// Unread returns a warning if an uninterpreted cell of the last row may restrict the code, or "".
 func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 	if v.odd != "" && !v.Corrected() {
 		return v.odd
@@ -35,7 +36,7 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 	return cmp.Or(v.namesSomebody(cells), forgetsUsers(code))
 }
 
-// namesProducts finds a kind that is for some products beside a discount that is for all.
+// namesProducts warns if the type suggests a product restriction that the discount lacks.
 func (v *VoucherCSV) namesProducts(code *VoucherImport, cells []string) string {
 	if code.Discount == nil || v.says.targeted {
 		return ""
@@ -54,7 +55,7 @@ func (row *csvRow) isTargeted() bool {
 	return row.given != nil || row.discountSaid || len(row.applicableTo)+len(row.collections)+len(c.ExceptProducts)+len(c.ExceptCollections) > 0
 }
 
-// forgetsUsers says of a limit for each customer that it begins anew.
+// forgetsUsers warns that per-customer usage restarts at zero.
 func forgetsUsers(code *VoucherImport) string {
 	if r := &code.Redemption; r.PerCustomer.Set && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy != nil && len(*r.RedeemedBy) == 0 {
 		return messages.CustomerUsageLost
@@ -62,7 +63,7 @@ func forgetsUsers(code *VoucherImport) string {
 	return ""
 }
 
-// namesSomebody finds a person beside a discount that is for anybody.
+// namesSomebody warns if a row names a customer but anyone can use its discount.
 func (v *VoucherCSV) namesSomebody(cells []string) string {
 	if named := v.says.named; named.column != nil {
 		return fmt.Sprintf("%s is %q, but anyone can use the code", named.column.header, shown(named.cell))
@@ -75,14 +76,13 @@ func (v *VoucherCSV) namesSomebody(cells []string) string {
 	return ""
 }
 
-// isAddress reports a cell with an e-mail address, whatever its column is called.
 func isAddress(cell string) bool {
 	_, host, found := strings.Cut(cell, "@")
 	host, _, _ = strings.Cut(host, " ")
 	return found && strings.Contains(strings.Trim(host, "."), ".")
 }
 
-// spentInWords finds what a full card says of its use, where that is no amount and no day: refunded.
+// spentInWords returns a full card's usage cell if it is text, such as "refunded".
 func (row *csvRow) spentInWords() csvAside {
 	if row.out.Gift == nil || row.gift.Balance.Or(0) < max(1, row.gift.Amount.Or(0)) || !strings.ContainsFunc(row.spent, unicode.IsLetter) {
 		return csvAside{}

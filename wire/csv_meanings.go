@@ -7,9 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// What somebody has said of a column comes before its name.
+// Explicit column mappings take precedence over headers.
 
-// CellValue is a cell as answers know it: without case and blanks around it, and "" where it says nothing.
+// CellValue normalizes a cell for comparison with answers: trimmed, lowercased, and "" for
+// placeholders.
 func CellValue(cell string) string {
 	if cell = strings.TrimSpace(FromSheet(cell)); isPlaceholder(cell) || len(cell) > 1 && isZeroDate(cell) {
 		return ""
@@ -17,7 +18,7 @@ func CellValue(cell string) string {
 	return strings.ReplaceAll(strings.ToLower(cell), "’", "'")
 }
 
-// meaningOf returns what was said of a column; nil for nothing.
+// meaningOf returns the user's mapping for a column, or nil.
 func (u *understanding) meaningOf(header string) *ColumnMeaning {
 	if u == nil {
 		return nil
@@ -28,7 +29,8 @@ func (u *understanding) meaningOf(header string) *ColumnMeaning {
 	return nil
 }
 
-// meantColumn is newColumn for a header of which something was said. It has no plain name: nothing is to be found by it.
+// meantColumn is newColumn for an explicitly mapped header. It omits the plain name to disable
+// inference from it.
 func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	plain, unit := plainHeader(header)
 	c := csvColumn{header: header, key: header, name: m.Means, unit: unit, utc: inUTC(header), twin: -1, meant: true}
@@ -60,7 +62,7 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	case MeansAmount:
 		c.name, c.plain = "value", MeansAmount
 	case "code":
-		c.plain = plain // which may say that these are gift cards
+		c.plain = plain // may indicate gift cards
 	}
 	c.cents = slices.ContainsFunc(words(header), func(word string) bool { return hasWord(vocabulary.CentWords, word) })
 	if c.set = setterOf(c.name); c.name == "gift_balance" {
@@ -69,7 +71,7 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	return c
 }
 
-// csvAsPeopleDo reads what a balance has in place of a number: a card that is called used has nothing left.
+// csvAsPeopleDo wraps a balance parser to treat words such as "used" as 0.
 func csvAsPeopleDo(set func(*csvRow, string) *FieldError) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		if hasWord(vocabulary.UsedStates, foldName(cell)) {
@@ -79,7 +81,7 @@ func csvAsPeopleDo(set func(*csvRow, string) *FieldError) func(*csvRow, string) 
 	}
 }
 
-// csvKindOrNote is for a column of which somebody has said that it tells what a code is. Words that nobody knows are a note.
+// csvKindOrNote parses a column mapped to the type. Unrecognized words become metadata.
 func csvKindOrNote(row *csvRow, cell string) *FieldError {
 	if kindOfCode(cell) != "" {
 		return csvVoucherType(row, cell)
@@ -87,7 +89,7 @@ func csvKindOrNote(row *csvRow, cell string) *FieldError {
 	return csvUnit(row, cell)
 }
 
-// csvStatusBy is csvStatus with the states that were asked for.
+// csvStatusBy is csvStatus with the user's status mapping.
 func csvStatusBy(m *ColumnMeaning) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		switch value := CellValue(cell); {
@@ -100,7 +102,8 @@ func csvStatusBy(m *ColumnMeaning) func(*csvRow, string) *FieldError {
 	}
 }
 
-// switchedOff reports a row whose code does not work by what was said. A value that nobody was asked for switches it off.
+// switchedOff reports whether the user's mappings disable the row's code. Unmapped values disable
+// it.
 func (v *VoucherCSV) switchedOff(cells []string) bool {
 	for i := range v.columns {
 		m, value := v.columns[i].state, ""
@@ -117,7 +120,7 @@ func (v *VoucherCSV) switchedOff(cells []string) bool {
 	return false
 }
 
-// skipped says why a row is left out by what was said; "" for one that is not.
+// skipped returns why the user's mappings skip the row, or "".
 func (v *VoucherCSV) skipped(cells []string) string {
 	for i, cell := range cells {
 		if c := &v.columns[i]; c.state != nil && c.state.Means == MeansSkip && CellValue(cell) != "" {

@@ -11,26 +11,26 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Rows that are no codes. As codes anybody could guess them, or the customer's real code
-// would not exist.
+// Detection of rows that are not codes. Importing them would create guessable codes or lose the
+// customer's real one.
 
 var (
 	torn = regexp.MustCompile(`[,;\t]"`)
-	// datedCode is what a spreadsheet shows of MAR-12 or MAR12.
+	// datedCode matches MAR-12 or MAR12 reformatted by a spreadsheet.
 	datedCode = regexp.MustCompile(`^([0-9]{1,2}-(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)|(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)-[0-9]{2}|` +
 		`[0-9]{1,2}\. (Jan|Feb|Mrz|Mär|Apr|Mai|Jun|Jul|Aug|Sep|Okt|Nov|Dez)|(Jan|Feb|Mrz|Mär|Apr|Mai|Jun|Jul|Aug|Sep|Okt|Nov|Dez) [0-9]{2})$`)
-	// thousandsCode is what it shows of a number with thousands marks.
+	// thousandsCode matches a number with thousands separators.
 	thousandsCode = regexp.MustCompile(`^[1-9][0-9]{0,2}([,.'’][0-9]{3})+$`)
-	// countedCode is what a program writes of a number among others with fractions, and webCode what a page does of signs.
+	// countedCode matches an integer formatted as a float. webCode matches HTML.
 	countedCode = regexp.MustCompile(`^[0-9]{3,}\.0$`)
 	webCode     = regexp.MustCompile(`</?[a-zA-Z][^<>]*>|&(#[0-9]+|[a-z]+);`)
 	dated       = regexp.MustCompile(`[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]{1,2}[./][0-9]{1,2}[./][0-9]{2,4}`)
 )
 
-// noCode says why what stands where a code should is none; "" for a code.
+// noCode returns why code is invalid, or "".
 func noCode(code string) string {
 	if isPlainCode(code) {
-		return "" // nearly all of a file
+		return "" // fast path
 	}
 	code = strings.TrimSpace(code)
 	sign := func(c rune) bool {
@@ -55,7 +55,7 @@ func noCode(code string) string {
 	return ""
 }
 
-// damagedCode says what a spreadsheet has made of a code; "" for any other.
+// damagedCode returns a message if a spreadsheet destroyed the code, or "".
 func damagedCode(code string) string {
 	switch {
 	case spelling.IsSheetError(code):
@@ -70,7 +70,7 @@ func codeOfProgram(code string) string {
 	return "has no code: " + strconv.Quote(shown(code)) + " is a placeholder for a missing value"
 }
 
-// spoiltCode says why a code may be another one that a spreadsheet has written anew; "" for any other.
+// spoiltCode returns a message if the code appears to have been reformatted, or "".
 func spoiltCode(code string) string {
 	switch {
 	case isPlainCode(code):
@@ -89,15 +89,15 @@ func spoiltCode(code string) string {
 	return ""
 }
 
-// isPlainCode reports letters and digits alone, with a digit among them: a word that stands for
-// nothing has none. Between them a longer code may have dashes; 12-Mar may be a date.
+// isPlainCode reports whether code is alphanumeric with at least one digit, which rules out
+// placeholders. Inner dashes are allowed if it is longer than a date like 12-Mar.
 func isPlainCode(code string) bool {
 	ok, digit := ordinarySigns(code)
 	return ok && digit
 }
 
-// isOrdinary reports a code in which nothing has to be looked for: one that is plain, or letters that are more than a word
-// for nothing has.
+// isOrdinary reports whether code needs no further checks: it is plain, or alphabetic and longer
+// than any placeholder.
 func isOrdinary(code string) bool {
 	ok, digit := ordinarySigns(code)
 	return ok && (digit || len(code) > len("undefined"))
@@ -119,7 +119,7 @@ func ordinarySigns(code string) (ok, digit bool) {
 	return !dash || len(code) > len("12-Mar"), digit
 }
 
-// quotedIn reports a code between two quotes: 'A-1' or “A-1”.
+// quotedIn matches quoted codes such as 'A-1' or “A-1”.
 func quotedIn(code string) bool {
 	for _, pair := range [...]string{"''", "‘’", "“”", "„“", "«»"} {
 		signs := []rune(pair)
@@ -130,22 +130,22 @@ func quotedIn(code string) bool {
 	return false
 }
 
-// rowsAbove is what the rows so far had in common.
+// rowsAbove accumulates statistics about the preceding rows.
 type rowsAbove struct {
-	read   int64 // with those that were refused, and the one at hand
+	read   int64 // includes rejected rows and the current one
 	rows   int64
 	summed int64 // rows with money or points
-	total  int64 // of these; it may wrap
-	part   int64 // of those below the last sum; it may wrap
-	parts  int64 // rows there
-	limits int64 // of all rows together; it may wrap
-	uses   int64 // and how often their codes were used
-	off    int64 // the money that their discounts take off; it may wrap
-	blanks bool  // a code had a blank
+	total  int64 // their sum; may overflow
+	part   int64 // sum since the last totals row; may overflow
+	parts  int64 // rows in that sum
+	limits int64 // sum of usage limits; may overflow
+	uses   int64 // sum of usage counts
+	off    int64 // sum of amounts off; may overflow
+	blanks bool  // a code contained a space
 	bare   bool  // a row had nothing but its code
 }
 
-// notedRowsMin is how many rows without a blank in their code make one with blanks a note.
+// notedRowsMin is the number of codes without spaces after which one with spaces counts as a note.
 const notedRowsMin = 3
 
 const (
@@ -154,8 +154,8 @@ const (
 	heading     = "is a heading or a note, not a code: to import it, fill in another cell of its row"
 )
 
-// isSum reports a row that has words for a sum, numbers and nothing else, and is no code by its cells: it is refused, or takes
-// off what all rows above are worth. Of one that could be a card besideTable decides.
+// isSum reports whether the row holds only a totals label and numbers, and is either rejected or
+// equals the sum above. besideTable handles rows that could be cards.
 func (v *VoucherCSV) isSum(cells []string, row *VoucherImport, refused bool) (sum bool) {
 	above := &v.above
 	adds := row.Discount != nil && above.rows > 1 && row.Discount.AmountOff.Set && row.Discount.AmountOff.Value == above.off+above.total
@@ -181,8 +181,9 @@ func (v *VoucherCSV) isSum(cells []string, row *VoucherImport, refused bool) (su
 	return sum
 }
 
-// isHeading reports words without a digit, and nothing else, that cannot become a code: they are refused, or no campaign says what they
-// give. Who answers nothing learns of them as of any refused row.
+// isHeading reports whether the row holds only text without digits that cannot become a code,
+// because it is rejected or no campaign supplies a value. Imports without answers report it as an
+// ordinary rejected row.
 func (v *VoucherCSV) isHeading(cells []string, refused bool) bool {
 	if v.how == nil || !v.how.Answered() || !refused && v.how.Type != "" || v.alone || v.Corrected() || strings.ContainsAny(v.codeText, digits) || strings.TrimSpace(v.codeText) == "" {
 		return false
@@ -195,7 +196,8 @@ func (v *VoucherCSV) isHeading(cells []string, refused bool) bool {
 	return true
 }
 
-// oddity says what sets a code apart from those above it; "" for nothing. A sum that nobody knows as one would be a card.
+// oddity returns a warning if the row is an outlier, or "". An undetected totals row would become a
+// card.
 func (a *rowsAbove) oddity(amount int64, blank bool) string {
 	const cardsMin = 5
 	switch {
@@ -207,18 +209,18 @@ func (a *rowsAbove) oddity(amount int64, blank bool) string {
 	return ""
 }
 
-// besideTable says why a row is no code but stands below the table: its sum, the number of its
-// rows, or a note. Otherwise it adds the row.
+// besideTable returns a reason if the row is a total, count or note. Otherwise it adds the row to
+// the statistics.
 func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 	amount, has := worth(row)
 	above := &v.above
-	if !has && isPlainCode(row.Code) && !isPlainCode(v.columns[v.code].header) { // nearly all of a file
+	if !has && isPlainCode(row.Code) && !isPlainCode(v.columns[v.code].header) { // fast path
 		above.add(row, bare)
 		return ""
 	}
 	code := strings.TrimSpace(row.Code)
 	plain := isPlainCode(code)
-	typed := v.guarded && row.Type != "" // each row of an export says what its code is, and no note does
+	typed := v.guarded && row.Type != "" // exported rows have a type; notes do not
 	blank := !plain && !typed && strings.ContainsFunc(code, unicode.IsSpace)
 	sum, only := false, false
 	if !plain && (blank || !strings.ContainsAny(code, digits)) {
@@ -259,27 +261,27 @@ func (a *rowsAbove) add(row *VoucherImport, bare bool) {
 	a.limits, a.uses = a.limits+row.Redemption.Quantity.Or(0), a.uses+row.Redemption.RedeemedQuantity.Or(0)
 }
 
-// countedBy reports a row that may have the sum of all limits, or of all uses. It has more than the
-// rows above where one of them was refused.
+// countedBy reports whether row may total the limits or uses above. It can exceed the sum if a row
+// was rejected.
 func (a *rowsAbove) countedBy(row *VoucherImport) bool {
 	limit, uses := row.Redemption.Quantity.Or(0), row.Redemption.RedeemedQuantity.Or(0)
 	switch {
 	case row.StartDate != 0 || row.ExpirationDate != 0:
 		return false
-	case row.Discount != nil: // a code may have the name, unless its figures say otherwise
+	case row.Discount != nil: // could be a real code, so require an exact match
 		return a.rows > 1 && (limit > 0 && limit == a.limits || uses > 0 && uses == a.uses)
 	}
 	return a.limits > 0 && limit >= a.limits || a.uses > 0 && uses >= a.uses
 }
 
-// isCaption reports words about a sum, such as "Total outstanding": no number stands in them, and their row has no days.
-// Such a sum is often not that of the rows, if it was typed or one of them was refused.
+// isCaption matches labels such as "Total outstanding", without digits or dates. Their amount may
+// differ from the sum if it was typed or a row was rejected.
 func isCaption(code string, row *VoucherImport) bool {
 	return !strings.ContainsAny(code, digits) && row.StartDate == 0 && row.ExpirationDate == 0 &&
 		slices.ContainsFunc(strings.Fields(strings.ToLower(code)), func(word string) bool { return hasWord(vocabulary.SumWords, strings.Trim(word, ":=.()")) })
 }
 
-// saysSum reports a code with a word for a sum, and one without any other word.
+// saysSum reports whether code contains a word for a total, and whether it has only such words.
 func saysSum(code string, money bool) (sum, only bool) {
 	known := func(word string) bool {
 		return hasWord(vocabulary.SumWords, word) || money && hasWord(vocabulary.BalanceWords, word)
@@ -297,7 +299,6 @@ func saysSum(code string, money bool) (sum, only bool) {
 	return sum, only
 }
 
-// worth is what a row says that a card has.
 func worth(row *VoucherImport) (amount int64, has bool) {
 	var first, second Opt[int64]
 	switch {
@@ -309,8 +310,8 @@ func worth(row *VoucherImport) (amount int64, has bool) {
 	return first.Or(second.Value), first.Set || second.Set
 }
 
-// Computed reports text that a spreadsheet takes for a formula, or that begins as such text does in
-// an export: with an apostrophe.
+// Computed reports whether text starts like a spreadsheet formula, or with the apostrophe that
+// escapes one.
 func Computed(text string) bool {
 	return text != "" && strings.ContainsRune("=+-@\t\r'", rune(text[0]))
 }

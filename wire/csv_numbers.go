@@ -11,27 +11,26 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// numeral is a number as a person or a program wrote it: 1250, 12,5, $1,000.00, 10 %. Which of its
-// marks begins the fraction may be open: 1,250 is a thousand or one and a quarter.
+// numeral is a parsed number such as 1250, 12,5, $1,000.00 or 10 %. Its decimal separator may be
+// ambiguous, as in 1,250.
 type numeral struct {
-	point, comma decimal // what it is if the fraction begins with a point, or with a comma
-	currency     string  // its sign or letters; "" for none
+	point, comma decimal // value under each decimal separator
+	currency     string  // symbol or code, or ""
 	percent      bool
-	marked       bool // it has a mark, if only before zeros
-	cents        bool // its column says that it is in the smallest unit
-	major        bool // it is money as people write it, whatever the file has
-	price        bool // it says that it has no cents: 50,-
-	byPeople     bool // the row has words that no program writes: its unit may be either
+	marked       bool // has a separator, even if only zeros follow
+	cents        bool // the header specifies minor units
+	major        bool // major units regardless of the file
+	price        bool // whole-price notation: 50,-
+	byPeople     bool // the row looks handwritten, so either unit is possible
 }
 
-// decimal is digits / 10^places. ok is false where a text cannot mean it.
+// decimal is digits / 10^places. ok is false for an impossible reading.
 type decimal struct {
 	digits int64
 	places int
 	ok     bool
 }
 
-// fraction reports digits after the mark that are not zero.
 func (d decimal) fraction() bool {
 	return d.places > 0 && d.digits%pow10(d.places) != 0
 }
@@ -46,7 +45,7 @@ func (d decimal) same(o decimal) bool {
 	return d.digits == o.digits && d.places == o.places
 }
 
-// scaled is the number times 10^digits, if that is whole.
+// scaled returns d × 10^digits and whether that is an integer within range.
 func (d decimal) scaled(digits int) (int64, bool) {
 	for ; d.places > digits; d.places-- {
 		if d.digits%10 != 0 {
@@ -58,7 +57,7 @@ func (d decimal) scaled(digits int) (int64, bool) {
 	return d.digits * by, d.digits <= coupon.AmountMax/by
 }
 
-// placesMax is how many digits a fraction may have: some databases write 50.000000.
+// placesMax limits decimal places. Some databases write 50.000000.
 const placesMax = 9
 
 func pow10(n int) (p int64) {
@@ -73,10 +72,10 @@ const (
 	notNegative = "must not be negative"
 )
 
-// parseFigure reads a number. wrong says why there is none.
+// parseFigure parses a number, or returns why it is invalid.
 func parseFigure(cell string) (f numeral, wrong string) {
 	text := strings.TrimFunc(cell, unicode.IsSpace)
-	if f, ok := usualFigure(text); ok { // nearly all
+	if f, ok := usualFigure(text); ok { // fast path
 		return f, ""
 	}
 	if text = spelling.ASCII(text); text != cell {
@@ -94,7 +93,8 @@ func parseFigure(cell string) (f numeral, wrong string) {
 			return numeral{point: d, comma: d, marked: true}, ""
 		}
 	}
-	if cents, cut := strings.CutPrefix(text, "."); cut && len(cents) == 2 && strings.Trim(cents, digits) == "" { // as a till writes 0.75
+	// POS systems write .75
+	if cents, cut := strings.CutPrefix(text, "."); cut && len(cents) == 2 && strings.Trim(cents, digits) == "" {
 		text = "0" + text
 	}
 	behind := text != "" && text[0] >= '0' && text[0] <= '9' // C1042 is a customer
@@ -114,7 +114,7 @@ func parseFigure(cell string) (f numeral, wrong string) {
 	return f, ""
 }
 
-// usualFigure reads the forms that nearly all cells have: 1250, 10% and 12.50.
+// usualFigure parses the common forms 1250, 10% and 12.50.
 func usualFigure(text string) (f numeral, ok bool) {
 	if strings.IndexByte(text, '-') >= 0 {
 		return f, false
@@ -145,7 +145,6 @@ func usualFigure(text string) (f numeral, ok bool) {
 	return wholeFigure(text)
 }
 
-// wholeFigure reads digits and nothing else.
 func wholeFigure(text string) (f numeral, ok bool) {
 	v, ok := plainDigits([]byte(text))
 	if !ok || len(text) > 15 || v < 0 {
@@ -155,7 +154,7 @@ func wholeFigure(text string) (f numeral, ok bool) {
 	return numeral{point: d, comma: d}, true
 }
 
-// withoutUnit takes a currency or a per cent sign from either end.
+// withoutUnit strips a currency or percent sign from either end.
 func withoutUnit(text string) (number, currency string, percent, price bool) {
 	figures := func(c rune) bool { return c >= '0' && c <= '9' || strings.ContainsRune("+-−(", c) }
 	begin := strings.IndexFunc(text, figures)
@@ -180,7 +179,7 @@ func withoutUnit(text string) (number, currency string, percent, price bool) {
 	return number, unit, false, price
 }
 
-// withoutOff cuts the words that say what a number is that a code takes off: 10% off, 5 € Rabatt.
+// withoutOff strips the trailing words in "10% off" or "5 € Rabatt".
 func withoutOff(after string) string {
 	cells := strings.Fields(after)
 	for len(cells) > 0 && hasWord(vocabulary.OffWords, strings.ToLower(strings.TrimSuffix(cells[len(cells)-1], "."))) {
@@ -189,21 +188,21 @@ func withoutOff(after string) string {
 	return strings.Join(cells, "")
 }
 
-// noCents cuts ,- and its like, by which a price has no cents.
+// noCents strips whole-price notation such as ",-".
 func noCents(after string) (rest string, ok bool) {
 	rest = strings.TrimLeft(after, ",.")
 	dashes := strings.TrimLeft(rest, "-–—")
 	return dashes, len(after)-len(rest) == 1 && len(dashes) < len(rest)
 }
 
-// in leaves one meaning of 5.125 in a currency that has so many decimals.
+// in disambiguates 5.125 for currencies with three decimals.
 func (f *numeral) in(currency string) {
 	if f.comma.ok && f.comma.places == 0 && f.point.places == 3 && exponent(currency) == 3 {
 		f.comma.ok = false
 	}
 }
 
-// decimalOf reads digits with thousands marks, where mark begins the fraction.
+// decimalOf parses grouped digits, using mark as the decimal separator.
 func decimalOf(text string, mark rune) (d decimal) {
 	whole, fraction, has := strings.Cut(text, string(mark))
 	if has && (strings.Trim(fraction, digits) != "" || fraction == "" || len(fraction) > placesMax) {
@@ -225,8 +224,8 @@ func decimalOf(text string, mark rune) (d decimal) {
 	return d
 }
 
-// thousands reports digits alone, or in groups of three with one kind of mark between them. In
-// India the groups above the last have two.
+// thousands reports whether digits are ungrouped or in threes with one kind of separator. Indian
+// grouping by twos is also valid.
 func thousands(whole string) bool {
 	group, groups, mark := 0, 0, rune(0)
 	for i, c := range whole {
@@ -244,13 +243,12 @@ func thousands(whole string) bool {
 	return group > 0 && (groups == 0 || group == 3)
 }
 
-// smallSigns are what amounts in the smallest unit are written with, and their sign among currencySigns: 50p.
+// smallSigns maps minor unit symbols, as in 50p, to keys of currencySigns.
 var smallSigns = map[string]string{"p": "pence", "pence": "pence", "¢": "¢", "c": "¢", "ct": "¢", "ct.": "¢", "cent": "¢", "cents": "¢"}
 
-// isSmall reports an amount that says itself that it is in the smallest unit.
 func (f *numeral) isSmall() bool { return f.currency == "pence" || f.currency == "¢" }
 
-// currencySigns are what amounts are written with, and the currencies that it may be.
+// currencySigns maps symbols to candidate currencies.
 var currencySigns = map[string]string{
 	"€": "EUR", "euro": "EUR", "euros": "EUR", "£": "GBP EGP", "pound": "GBP EGP", "pounds": "GBP EGP", "¥": "JPY CNY", "￥": "JPY CNY", "円": "JPY", "元": "CNY", "zł": "PLN", "₹": "INR", "rs": "INR PKR LKR",
 	"rs.": "INR PKR LKR", "r$": "BRL", "kč": "CZK", "korun": "CZK", "ft": "HUF", "forint": "HUF", "złotych": "PLN", "kronor": "SEK", "fr.": "CHF", "fr": "CHF", "sfr.": "CHF", "kr": "SEK NOK DKK ISK", "kr.": "SEK NOK DKK ISK", "₽": "RUB",
@@ -259,7 +257,7 @@ var currencySigns = map[string]string{
 	"pence": "GBP GIP", "¢": "EUR USD CAD AUD NZD HKD SGD ZAR",
 }
 
-// currenciesOf returns the currencies that a sign may mean, parted by blanks; "" for none.
+// currenciesOf returns the space-separated candidate currencies for a symbol, or "".
 func currenciesOf(sign string) string {
 	if c, err := coupon.ParseCurrency(sign); err == nil {
 		return c.String()
@@ -268,13 +266,13 @@ func currenciesOf(sign string) string {
 		return all
 	}
 	const code = len("USD")
-	if n := len(sign); n > code { // $25.00 USD says it twice
+	if n := len(sign); n > code { // both symbol and code: $25.00 USD
 		return cmp.Or(bothOf(sign[n-code:], sign[:n-code]), bothOf(sign[:code], sign[code:]))
 	}
 	return ""
 }
 
-// bothOf is the currency with a code, if a sign may mean it.
+// bothOf returns the currency code if it agrees with the symbol.
 func bothOf(code, sign string) string {
 	c, err := coupon.ParseCurrency(code)
 	if err != nil || !hasWord(currenciesOf(strings.TrimSpace(sign)), c.String()) {
@@ -283,7 +281,7 @@ func bothOf(code, sign string) string {
 	return c.String()
 }
 
-// isZeroInCurrency reports 0 as a spreadsheet shows money to accountants: a dash beside a currency.
+// isZeroInCurrency matches the accounting format for zero: a dash next to a currency.
 func isZeroInCurrency(cell string) bool {
 	before, after, found := strings.Cut(cell, "-")
 	if !found {
@@ -293,10 +291,8 @@ func isZeroInCurrency(cell string) bool {
 	return (before == "") != (after == "") && currenciesOf(before+after) != ""
 }
 
-// bounds are the columns of money that a code may be without.
 const bounds = " minimum_order_amount maximum_order_amount discount_amount_limit "
 
-// isNoBound reports a word that says so.
 func isNoBound(cell string) bool {
 	return !strings.ContainsAny(cell, digits) && (isName(vocabulary.NoneCells, foldName(cell)) || isUnlimited(cell))
 }

@@ -9,9 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// What people give that is no plain number: -10%, a free coffee, two for one.
+// Discounts that are not plain numbers: -10%, a free item, two for one.
 
-// offerSetterOf is setterOf for what a correction or an answer can say, and no header does; nil for any other name.
+// offerSetterOf is setterOf for fields that only corrections and answers can set. It returns nil
+// for other names.
 func offerSetterOf(name string) func(*csvRow, string) *FieldError {
 	switch name {
 	case "validity_day_of_week":
@@ -42,7 +43,7 @@ func offerSetterOf(name string) func(*csvRow, string) *FieldError {
 	return nil
 }
 
-// freeUnit is one unit of a product, which an order gets that lacks it.
+// freeUnit returns a discount of one free unit, added to the order if missing.
 func freeUnit(product string) *Discount {
 	return &Discount{Type: DiscountUnit, UnitOff: Some[int64](1), UnitType: product, Effect: EffectAddMissingItems}
 }
@@ -55,10 +56,11 @@ func csvFreeItem(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// everyTime is more purchases than an order has.
+// everyTime is a repeat count that no order reaches.
 const everyTime = 10_000
 
-// csvOneFreeOf makes the cheapest item free in an order that has so many: 2 is two for one, and 2 50% the second at half price.
+// csvOneFreeOf parses a discount on the cheapest of n items: "2" is two for one, and "2 50%" the
+// second at half price.
 func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 	count, part, reduced := strings.Cut(cell, " ")
 	items, ok := plainDigits([]byte(strings.TrimSuffix(count, ",")))
@@ -66,7 +68,7 @@ func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 	if f, wrong := parseFigure(part); reduced {
 		off, ok = 0, ok && wrong == "" && f.percent
 		if ok {
-			off, _ = row.how.percent(&f, row.column.header, cell, row.line) // 0 if it is none
+			off, _ = row.how.percent(&f, row.column.header, cell, row.line) // 0 if invalid
 		}
 	}
 	if !ok || items < 1 || off == 0 {
@@ -81,7 +83,7 @@ func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// csvAnyHolder reads who alone can use a code, by the form of the cell.
+// csvAnyHolder parses an owner as an email address, phone number or source ID.
 func csvAnyHolder(row *csvRow, cell string) *FieldError {
 	name := "holder_source_id"
 	switch cell = strings.TrimSpace(cell); {
@@ -90,16 +92,16 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 	case strings.HasPrefix(cell, "+") && strings.Trim(cell, "+ -()/."+digits) == "":
 		name = "holder_phone"
 	}
-	if row.out.Holder, row.out.HolderID = nil, ""; cell == "0" || limitsNothing(cell) { // a till's number for somebody who walks in
+	if row.out.Holder, row.out.HolderID = nil, ""; cell == "0" || limitsNothing(cell) { // POS ID for a walk-in customer
 		return nil
 	}
 	return setterOf(name)(row, cell)
 }
 
-// csvSegments reads the groups of customers who alone can use a code.
+// csvSegments parses the segments that a code is restricted to.
 func csvSegments(row *csvRow, cell string) *FieldError {
 	bad := csvNames(func(r *csvRow) *[]string { return &r.conditions().Segments })(row, cell)
-	for _, name := range row.conditions().Segments { // of corrections alone, which are few
+	for _, name := range row.conditions().Segments { // only from corrections, so the list is short
 		if !slices.Contains(row.how.segments, name) {
 			row.how.segments = append(row.how.segments, name)
 		}
@@ -107,10 +109,10 @@ func csvSegments(row *csvRow, cell string) *FieldError {
 	return bad
 }
 
-// Segments are those that corrections name, after the last row.
+// Segments returns the segments named by corrections. Call it after the last row.
 func (v *VoucherCSV) Segments() []string { return v.how.segments }
 
-// csvAddressed is for a column in which people stand beside cards and beside discounts, by name or by address. No name is kept.
+// csvAddressed parses a recipient column of names or email addresses. Names are not stored.
 func csvAddressed(row *csvRow, cell string) *FieldError {
 	if row.addressed = addressIn(cell); row.addressed == "" && !limitsNothing(cell) && !isPlaceholder(cell) {
 		row.named = csvAside{row.column, strings.Clone(strings.TrimSpace(cell))}
@@ -118,7 +120,7 @@ func csvAddressed(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// addressIn returns the one e-mail address of a cell, also beside a name; "" for none, or for several.
+// addressIn returns the email address in cell, or "" unless there is exactly one.
 func addressIn(cell string) string {
 	all := slices.DeleteFunc(strings.FieldsFunc(cell, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("()<>,;", c) }),
 		func(word string) bool { return !isAddress(word) })
@@ -128,10 +130,11 @@ func addressIn(cell string) string {
 	return all[0]
 }
 
-// ExclusiveCampaign is the campaign that gets the codes of a list which go with no other discount: a code alone cannot say that.
+// ExclusiveCampaign names the campaign for imported exclusive codes, since only campaigns can be
+// exclusive.
 const ExclusiveCampaign = "Not with other discounts"
 
-// finishOffer says of how many items a discount is, whose it is, and whether it goes with others. Cards pay beside all.
+// finishOffer sets a discount's minimum item count, owner and exclusivity. Cards always stack.
 func (row *csvRow) finishOffer() *FieldError {
 	if d := row.out.Discount; row.leastItems.Or(0) > 0 && (d == nil || d.Buy != nil) {
 		return fieldErr(KeyInvalidPayload, "minimum_items", "requires a discount in the same row that has no item count of its own")
@@ -156,12 +159,12 @@ func (row *csvRow) finishOffer() *FieldError {
 	return nil
 }
 
-// withoutMinus cuts what says of a number that it is taken off: -10%, € -8, 8,00-, minus 5, 10% off everything. minus reports a
-// sign, or a word for one.
+// withoutMinus strips discount notation: -10%, € -8, 8,00-, minus 5, 10% off everything. minus
+// reports a minus sign or word.
 func withoutMinus(cell string) (rest string, minus bool) {
 	const signs = "-−–"
 	first := strings.IndexAny(cell, digits)
-	if first < 0 || first == 0 && !strings.ContainsAny(cell, " -") { // nearly all
+	if first < 0 || first == 0 && !strings.ContainsAny(cell, " -") { // fast path
 		return cell, false
 	}
 	before, after := strings.TrimSpace(cell[:first]), strings.TrimSpace(cell[first:])
@@ -180,7 +183,7 @@ func withoutMinus(cell string) (rest string, minus bool) {
 	return before + after, minus
 }
 
-// isOverdrawn reports a minus in a row that may be a card, which then owes money.
+// isOverdrawn reports whether a row that may be a card has a negative value.
 func (row *csvRow) isOverdrawn(f *numeral) bool {
 	switch kind := row.kindSoFar(); {
 	case row.negative == "":
@@ -196,7 +199,7 @@ func (row *csvRow) isOverdrawn(f *numeral) bool {
 		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherGift })
 }
 
-// kindSoFar is the type that the row or its campaign says.
+// kindSoFar returns the row's voucher type, or else the campaign's.
 func (row *csvRow) kindSoFar() string {
 	if row.out.Type != "" {
 		return row.out.Type
@@ -204,7 +207,7 @@ func (row *csvRow) kindSoFar() string {
 	return row.how.Type
 }
 
-// isInWords reports a value that no number can say: free coffee, 2x1.
+// isInWords matches non-numeric values such as "free coffee" or "2x1".
 func isInWords(cell string, f *numeral, wrong string) bool {
 	return strings.ContainsFunc(cell, unicode.IsLetter) && wrong == noNumber ||
 		wrong == "" && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""

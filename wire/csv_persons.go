@@ -10,16 +10,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// A person beside a discount may be the only one who can use the code, or the one who has used it. As a note,
-// it would make of a personal code one for everybody. Beside a card it is whom the card was sent to: whoever has
-// a card can spend it.
+// A person in a discount row may be the owner or a past user. Treating them as metadata would make
+// a personal code public. In a card row they are the recipient, and any bearer can spend the card.
 
 const (
-	// personColumn is the name of a column of persons. Beside cards it limits nothing.
+	// personColumn marks a column of people. It does not restrict cards.
 	personColumn = "person"
 )
 
-// NamesSomebody reports metadata that says who somebody is, or how to reach her, by its name.
+// NamesSomebody reports whether a metadata key suggests a personal name or contact details.
 func NamesSomebody(name string) (yes bool) {
 	if hasWord(vocabulary.OwnNames, foldName(name)) {
 		return true
@@ -37,7 +36,7 @@ func NamesSomebody(name string) (yes bool) {
 	return yes
 }
 
-// TellsSomebody is NamesSomebody for metadata that is there: Mobile may be yes, and then nobody's number.
+// TellsSomebody is like NamesSomebody but also checks the value: Mobile=yes is not personal data.
 func TellsSomebody(name, value string) bool { return NamesSomebody(name) && isPerson(name, value) }
 
 // omits reports whether a column is excluded from metadata because it holds personal data.
@@ -55,8 +54,8 @@ func (v *VoucherCSV) Metadata() (headers []string) {
 	return headers
 }
 
-// leftOut lists the columns that would be metadata and name somebody: whoever sees a code would read them, also after
-// the customer was erased.
+// leftOut lists columns omitted as personal data. As metadata they would be visible with the code,
+// even after the customer is erased.
 func (v *VoucherCSV) leftOut() (headers []string) {
 	for i := range v.columns {
 		if c := &v.columns[i]; c.set == nil && v.omits(c) {
@@ -66,19 +65,19 @@ func (v *VoucherCSV) leftOut() (headers []string) {
 	return headers
 }
 
-// isAside reports a column whose cells are metadata of some codes alone.
+// isAside reports whether a column is metadata for only some voucher types.
 func isAside(column string) bool {
 	return column == personColumn || column == tierColumn || column == targetColumn
 }
 
-// csvAside is a cell that is metadata of some codes, and of others says who may use them or what they give.
+// csvAside is a cell whose meaning depends on the voucher type.
 type csvAside struct {
 	column *csvColumn
 	cell   string
 }
 
-// namesPerson reports a column with customers. One that is called Email or Phone, and names nobody, is a note: lists
-// of codes have always had such columns.
+// namesPerson reports whether a header names customers. Plain Email and Phone columns stay notes
+// for compatibility.
 func namesPerson(name string) (yes bool) {
 	folded := foldName(name)
 	if hasWord(vocabulary.PersonNames, folded) {
@@ -99,12 +98,12 @@ func namesPerson(name string) (yes bool) {
 	return yes
 }
 
-// has reports a file with a column of these names.
+// has reports whether the file has any of the space-separated columns.
 func (v *VoucherCSV) has(names string) bool {
 	return slices.ContainsFunc(v.columns, func(c csvColumn) bool { return hasWord(names, c.name) })
 }
 
-// isPerson reports a cell that may name somebody.
+// isPerson reports whether cell may identify a person.
 func isPerson(name, cell string) bool {
 	if strings.Contains(cell, "@") {
 		return true
@@ -122,7 +121,7 @@ func isPerson(name, cell string) bool {
 	return strings.ContainsFunc(cell, unicode.IsDigit) // a phone
 }
 
-// holderField is the column, or the field, that a person belongs into who alone can use a code.
+// holderField returns the owner field that fits cell.
 func holderField(name, cell string) string {
 	switch {
 	case strings.Contains(cell, "@"):
@@ -133,7 +132,7 @@ func holderField(name, cell string) string {
 	return "holder_source_id"
 }
 
-// losePersons refuses a code that can still be used, and of which the file may say who can.
+// losePersons rejects a usable code whose row may name its owner.
 func (row *csvRow) losePersons() (first *FieldError) {
 	if len(row.asides) == 0 {
 		return nil
@@ -172,11 +171,11 @@ func (row *csvRow) losePersons() (first *FieldError) {
 }
 
 const (
-	// targetColumn is the name of a column of products, which is a note beside codes without a discount of their own.
+	// targetColumn marks a product column, which is metadata for codes without their own discount.
 	targetColumn = "target"
 )
 
-// loseTargets refuses a discount for one product, which would be for all.
+// loseTargets rejects a discount that would lose its product restriction.
 func (row *csvRow) loseTargets(off bool) (first *FieldError) {
 	for _, p := range row.asides {
 		if p.column.name != targetColumn || !off {
@@ -194,7 +193,6 @@ func (row *csvRow) loseTargets(off bool) (first *FieldError) {
 	return first
 }
 
-// isUsedUp reports a code that nobody can use any more.
 func (row *csvRow) isUsedUp() bool {
 	if row.usedUp != "" || row.usesLeft.Set && row.usesLeft.Value == 0 {
 		return true

@@ -6,29 +6,29 @@ import (
 	"time"
 )
 
-// What the reader makes of a header and of a cell by itself, for who asks about the rest.
+// Header and cell inference, exposed for callers that generate import questions.
 
-// HeaderSense is how a header is understood.
+// HeaderSense is the column mapping inferred from a header.
 type HeaderSense struct {
-	// Fields has what each column is in the docs; "" for one that is a note, or refused, for lack of a better meaning.
+	// Fields holds each column's documented name, or "" if it is unrecognized.
 	Fields []string
 	Cards  bool // the codes are gift cards or loyalty cards
 	Mixed  bool // some may be gift cards, and others discounts
-	Export bool // Scrip has written the file
-	// Unlimited says that an empty cell is known to be no limit of uses.
+	Export bool // the file is a Scrip export
+	// Unlimited reports that an empty limit cell means unlimited.
 	Unlimited bool
 
 	v *VoucherCSV
 }
 
-// SenseOf reads a header as ReadVouchers does, also one that is refused there.
+// SenseOf maps a header as ReadVouchers does, even one that ReadVouchers rejects.
 func SenseOf(header []string, how ImportReading) (*HeaderSense, error) {
 	u, err := newUnderstanding(how, false)
 	if err != nil {
 		return nil, err
 	}
 	v := &VoucherCSV{code: -1, zone: u.zone, how: u}
-	v.readHeader(header) // what is wrong with it is told where the rows are read
+	v.readHeader(header) // errors are reported when rows are read
 	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() || foldName(c.plain) == "discount" })
 	s := &HeaderSense{v: v, Export: v.export, Unlimited: v.unlimited, Cards: u.Type == VoucherGift || u.Type == VoucherLoyalty ||
 		u.Type == "" && !off && (u.ofCards || v.has(cardColumns) || v.has(" loyalty_balance loyalty_points "))}
@@ -47,15 +47,15 @@ func SenseOf(header []string, how ImportReading) (*HeaderSense, error) {
 	return s, nil
 }
 
-// Reads reports a column that is no note, whatever stands in it: each of its cells is understood, or refused.
+// Reads reports whether a column's cells are parsed or rejected rather than stored as metadata.
 func (s *HeaderSense) Reads(column int) bool { return s.v.columns[column].set != nil }
 
-// NamesPeople reports a column that has persons, by its name.
+// NamesPeople reports whether a column's header suggests people.
 func (s *HeaderSense) NamesPeople(column int) bool {
 	return s.v.columns[column].name == personColumn || s.v.columns[column].somebody
 }
 
-// Refuses reports a cell for which the file, or its row, may be refused until somebody says what the column means.
+// Refuses reports whether cell may cause its row or file to be rejected until the column is mapped.
 func (s *HeaderSense) Refuses(column int, cell string) bool {
 	c := &s.v.columns[column]
 	switch {
@@ -78,22 +78,22 @@ func (s *HeaderSense) Refuses(column int, cell string) bool {
 	return one.weigh(c)
 }
 
-// CellForm is what a cell looks like.
+// CellForm describes the possible interpretations of a cell.
 type CellForm struct {
-	Day      Time // the latest that it may be; 0 for no day
+	Day      Time // latest possible date, or 0
 	Number   bool
-	Fraction bool // it has one, or a currency
+	Fraction bool // has decimals or a currency
 	Percent  bool
-	Kind     string // VoucherGift or VoucherDiscount, where it is a word for one
-	End      bool   // it is an end in words: until 31 March 2027, 12 months
+	Kind     string // VoucherGift or VoucherDiscount, if the cell names one
+	End      bool   // expiration phrase: until 31 March 2027, 12 months
 	Weekdays bool   // it names days of the week
-	All      bool   // it says that a code is for everybody, or for everything
-	UsedOf   bool   // it may say how often a code was used and can be: 3/100
+	All      bool   // means all customers or products
+	UsedOf   bool   // usage count and limit: 3/100
 }
 
-// FormOf looks at a cell. Digits alone may be a number and a day.
+// FormOf classifies a cell. Plain digits may be both a number and a date.
 func FormOf(cell string) (form CellForm) {
-	const earliest, latest = 1e12, 4e12 // 2001 to 2096: other digits are the number of something
+	const earliest, latest = 1e12, 4e12 // 2001 to 2096; other values are IDs
 	if isZeroInCurrency(cell) {
 		return CellForm{Number: true, Fraction: true}
 	}
@@ -123,14 +123,16 @@ func FormOf(cell string) (form CellForm) {
 	return form
 }
 
-// Doubt is what the rows of a file leave open about all of its money, all of its days, or some of its rows.
+// Doubt is an ambiguity in a file's amounts, dates or individual rows.
 type Doubt struct {
-	Kind         string // of its question
+	Kind         string // question kind
 	Column, Cell string
 	Line         int
-	// Ways have the word for ImportHints in Means, and what the cell is by it in Value.
+	// Ways lists the choices. Means is the ImportHints value, and Value the resulting reading of
+	// Cell.
 	Ways []ImportChoice
-	// Rows is how many leave it open, and Values has the first of them. Lines are those that each way leaves out.
+	// Rows counts the affected rows and Values samples the first. Lines lists the lines each choice
+	// skips.
 	Rows   int64
 	Values []ImportValue
 	Lines  map[string][]int
@@ -138,14 +140,15 @@ type Doubt struct {
 	Costly bool
 }
 
-// Doubts are those for which Understood has refused the file, one of each kind, its words for kinds of codes, and the gaps of its rows.
+// Doubts returns one ambiguity of each kind reported by Understood, then unrecognized types and
+// gaps.
 func (v *VoucherCSV) Doubts() (doubts []Doubt) {
 	all := slices.Clone(v.how.doubts)
 	slices.SortFunc(all, func(a, b Doubt) int { return strings.Compare(a.Kind+a.Column, b.Kind+b.Column) })
 	return slices.Concat(slices.CompactFunc(all, func(a, b Doubt) bool { return a.Kind == b.Kind }), v.kindDoubts(), v.gapDoubts())
 }
 
-// Lost names the columns for which Understood has refused the file, since codes would lose what they say.
+// Lost returns the columns that Understood rejected because their data would be lost.
 func (v *VoucherCSV) Lost() (headers []string) {
 	for _, l := range v.how.lost {
 		headers = append(headers, l.column)

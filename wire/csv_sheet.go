@@ -10,14 +10,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// A spreadsheet runs =1+1, makes a number of 000123, +49 151 and 1E5, and a date of MAR-12. An
-// apostrophe before such text keeps it as it is, also when the file is saved again. An import takes
-// it away. A plain number has none: a column of amounts can be summed. The console has the same rule in web/src/csv.ts.
+// Spreadsheet escaping. Spreadsheets evaluate =1+1, convert 000123, +49 151 and 1E5 to numbers, and
+// turn MAR-12 into a date. A leading apostrophe prevents this, survives saving, and is removed on
+// import. Plain numbers are not escaped, so they can be summed. The console has the same rule in
+// web/src/csv.ts.
 //
-// A spreadsheet that expects semicolons, as in Germany, begins a cell behind each of them and a row behind each line break,
-// whatever the quotes say. So what it would run there has an apostrophe, too.
+// In semicolon locales, spreadsheets split at every semicolon and line break regardless of quotes,
+// so formulas after those are escaped too.
 
-// SheetText is a text as a cell for spreadsheets.
+// SheetText escapes text so that a spreadsheet neither evaluates nor reformats it.
 func SheetText(text string) string {
 	if changed(text) && !isNumber(text) {
 		return "'" + runsWithin.ReplaceAllString(text, "$1'$2")
@@ -30,7 +31,8 @@ var (
 	markedWithin = regexp.MustCompile(`([;\r\n])'([ "]*[=+\-@\t'])`)
 )
 
-// GuardedText is a text as a cell of a file for programs, which people may open, too: no spreadsheet runs it.
+// GuardedText escapes only formulas, for machine-readable files that may be opened in a
+// spreadsheet.
 func GuardedText(text string) string {
 	if Computed(text) && !isNumber(text) {
 		return "'" + text
@@ -38,14 +40,14 @@ func GuardedText(text string) string {
 	return text
 }
 
-// isNumber reports a number that stays the same in a spreadsheet: -3000 and 12.50, not 007 or +5.
+// isNumber matches numbers that a spreadsheet preserves: -3000 and 12.50, but not 007 or +5.
 func isNumber(text string) bool {
 	whole, behind, point := strings.Cut(strings.TrimPrefix(text, "-"), ".")
 	isDigits := func(s string) bool { return s != "" && strings.Trim(s, digits) == "" }
 	return isDigits(whole) && (whole == "0" || whole[0] != '0') && (!point || isDigits(behind)) && len(whole)+len(behind) <= digitsKept
 }
 
-// FromSheet is the text of a cell that SheetText may have written, also that of an earlier release.
+// FromSheet reverses SheetText, including that of earlier releases.
 func FromSheet(cell string) string {
 	if len(cell) > 1 && cell[0] == '\'' && changed(cell[1:]) {
 		return markedWithin.ReplaceAllString(cell[1:], "$1$2")
@@ -56,7 +58,7 @@ func FromSheet(cell string) string {
 // digitsKept is how many digits of a number a spreadsheet keeps.
 const digitsKept = 15
 
-// changed reports text that a spreadsheet would run or write in another way.
+// changed reports whether a spreadsheet would evaluate or reformat text.
 func changed(text string) bool {
 	if text == "" || Computed(text) {
 		return text != ""
@@ -64,7 +66,7 @@ func changed(text string) bool {
 	if strings.ContainsAny(text, ";\r\n") {
 		return runsWithin.MatchString(text)
 	}
-	first, last, runs := 0, 0, 0 // digits, and where letters stand
+	first, last, runs := 0, 0, 0 // digit count, end of the last letter, and runs of letters
 	word := ""
 	plain := true
 	for i, c := range text {
@@ -106,28 +108,29 @@ func isMonth(word string) bool {
 	return len(letters) >= 3 && len(letters) <= len("september") && hasWord(vocabulary.SheetMonths, string(letters[:3]))
 }
 
-// sheetWriter changes the cells of CSV that is written to it.
+// sheetWriter escapes the cells of a CSV stream.
 type sheetWriter struct {
 	to     io.Writer
-	cell   []byte // as it came, with its quotes
-	quoted bool   // inside of quotes
+	cell   []byte // raw, including quotes
+	quoted bool
 	out    bytes.Buffer
 
-	codes  bool // a code is marked where it looks like none, such as TRUE
-	column int  // of the cell
-	code   int  // the column of codes, once the header has named it; else -1
-	header bool // it was written
+	codes  bool // escape codes that look invalid, such as TRUE
+	column int
+	code   int  // index of the code column, or -1
+	header bool // the header has been written
 }
 
-// NewSheetWriter returns a writer for CSV, as programs get it, that hands it on for a spreadsheet. It begins
-// with a byte order mark, by which spreadsheets know UTF-8. Rows end with a line feed.
+// NewSheetWriter returns a writer that escapes CSV for spreadsheets and prepends a UTF-8 byte order
+// mark. Rows must end with a line feed.
 func NewSheetWriter(to io.Writer) io.Writer {
 	s := &sheetWriter{to: to, codes: true, code: -1}
 	s.out.WriteString(byteOrderMark)
 	return s
 }
 
-// NewCellWriter is NewSheetWriter without the mark, for files that programs read, too.
+// NewCellWriter is like NewSheetWriter without the byte order mark, for files that programs also
+// read.
 func NewCellWriter(to io.Writer) io.Writer { return &sheetWriter{to: to, code: -1} }
 
 // Write satisfies io.Writer.
@@ -135,7 +138,7 @@ func (s *sheetWriter) Write(p []byte) (int, error) {
 	for _, b := range p {
 		switch {
 		case b == '"':
-			s.quoted = !s.quoted // twice for a quote within
+			s.quoted = !s.quoted // an escaped quote toggles twice
 		case !s.quoted && (b == ',' || b == '\n'):
 			s.end()
 			s.out.WriteByte(b)
@@ -154,7 +157,6 @@ func (s *sheetWriter) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// end writes a cell.
 func (s *sheetWriter) end() {
 	cell := string(s.cell)
 	s.cell = s.cell[:0]
@@ -162,7 +164,7 @@ func (s *sheetWriter) end() {
 	if quoted {
 		cell = strings.ReplaceAll(cell[1:len(cell)-1], `""`, `"`)
 	}
-	plain := FromSheet(cell) // exports have the apostrophe in some columns already
+	plain := FromSheet(cell) // exports already escape some columns
 	text := SheetText(plain)
 	switch {
 	case !s.header && s.codes && strings.EqualFold(text, "code"):

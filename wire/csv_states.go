@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// csvBlocked is for a column that says what active denies, or since when: Deleted at.
+// csvBlocked parses the inverse of "active", as a flag or a date such as "Deleted at".
 func csvBlocked(row *csvRow, cell string) *FieldError {
 	if row.how != nil && row.isDay(cell) {
 		if name := foldName(row.column.plain); !hasWord(vocabulary.EndedNames, name) {
@@ -24,7 +24,7 @@ func csvBlocked(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// csvValid is for a column that says whether a code works, until when, or from when to when.
+// csvValid parses an active flag, an expiration date or a date range.
 func csvValid(row *csvRow, cell string) *FieldError {
 	if works, said := spelling.YesNo(cell); said {
 		row.off = row.off || !works
@@ -42,7 +42,7 @@ func csvValid(row *csvRow, cell string) *FieldError {
 	return csvUnknown(false)(row, cell)
 }
 
-// isDay reports a date that is more than a number.
+// isDay reports whether cell is a date other than plain digits.
 func (row *csvRow) isDay(cell string) bool {
 	if strings.Trim(cell, digits) == "" {
 		return false

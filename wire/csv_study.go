@@ -8,20 +8,21 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
-// RejectsHeader is that of a list of rejected rows.
+// RejectsHeader is the header of a rejected-rows report.
 const RejectsHeader = "row,code,reason,details"
 
-// IsOfRejects reports such a header. The console saves the list with lines.
+// IsOfRejects reports whether header is that of a rejected-rows report. The console writes "line"
+// for "row".
 func IsOfRejects(header []string) bool {
 	return strings.Replace(strings.Join(header, ","), "line,", "row,", 1) == RejectsHeader
 }
 
-// codesOfPrograms are the names of the column of codes that docs/reference/import-formats.md has. Who uses another one did not
-// write the file for Scrip, and may mean another unit of money.
+// codesOfPrograms lists the code headers in docs/reference/import-formats.md. Files with other
+// headers were not written for Scrip and may not use minor units.
 const codesOfPrograms = " code vouchercode couponcode promocode cardcode cardnumber "
 
-// ReadVouchers reads codes from the rows below a header. With study, every row is read to find
-// out what how leaves open; Understood has the result. The error is a *CSVError.
+// ReadVouchers returns a reader for the rows after header. With study set, reading also infers the
+// unspecified formats; call Understood for the result. An error is a *CSVError.
 func ReadVouchers(header []string, rows Rows, how ImportReading, study bool) (*VoucherCSV, error) {
 	if IsOfRejects(header) {
 		return nil, &CSVError{Line: rows.Line(), Message: "this is a report of rejected rows, not a file of codes. Correct these rows in the original file and import it again; existing codes are not changed"}
@@ -40,14 +41,13 @@ func ReadVouchers(header []string, rows Rows, how ImportReading, study bool) (*V
 	}
 	byPeople := !hasWord(codesOfPrograms, foldName(header[v.code]))
 	for i := range v.columns {
-		v.columns[i].first = v.columns[i].first && !byPeople || v.export // whose money is in minor units everywhere
+		v.columns[i].first = v.columns[i].first && !byPeople || v.export // exports always use minor units
 	}
 	return v, nil
 }
 
-// Understood returns how the file is to be read, after all of its rows were. again says that they
-// were read in another way, so far. unclear has what nobody can say but the owner of the file, each with
-// the words to say it or the form to write.
+// Understood returns the inferred format after all rows are read. again reports that it differs
+// from the one used so far. The messages describe ambiguities that the user must resolve, and how.
 func (v *VoucherCSV) Understood() (how ImportReading, again bool, unclear []string) {
 	before := v.how.ImportReading
 	v.how.Forms = slices.Clone(before.Forms)
@@ -61,11 +61,11 @@ func (v *VoucherCSV) Understood() (how ImportReading, again bool, unclear []stri
 	return how, again, unclear
 }
 
-// Digits says how many decimals currencies have in the smallest unit of whoever wrote the file, where
-// ISO 4217 has others. It is for before the first row.
+// Digits sets the source system's currency exponents where they differ from ISO 4217. Call it
+// before the first row.
 func (v *VoucherCSV) Digits(theirs map[string]int) { v.how.theirs = theirs }
 
-// Unseen says that nobody looks at the metadata of the rows, which is then left out where it cannot be wrong.
+// Unseen declares that the caller ignores metadata, so it is built only if it could be invalid.
 func (v *VoucherCSV) Unseen() {
 	v.unseen = true
 	for _, name := range v.Metadata() {
@@ -73,7 +73,8 @@ func (v *VoucherCSV) Unseen() {
 	}
 }
 
-// UnseenBytes is what the metadata takes at most that was left out of the row read last. A quote in a cell takes two.
+// UnseenBytes returns an upper bound on the size of the metadata omitted from the last row. A quote
+// takes two bytes.
 func (v *VoucherCSV) UnseenBytes() int {
 	if !v.unseen || v.bare || v.unseenNames == 0 {
 		return 0
@@ -81,7 +82,7 @@ func (v *VoucherCSV) UnseenBytes() int {
 	return v.unseenNames + 2*v.cellBytes
 }
 
-// Header is what the file calls a column of the docs; "" for one that it does not have.
+// Header returns the file's header for a documented column, or "".
 func (v *VoucherCSV) Header(column string) string {
 	if i := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == column }); i >= 0 {
 		return v.columns[i].header
@@ -89,7 +90,7 @@ func (v *VoucherCSV) Header(column string) string {
 	return ""
 }
 
-// Columns says how each column was understood.
+// Columns returns the mapping of each column.
 func (v *VoucherCSV) Columns() (all []ImportColumn) {
 	for i := range v.columns {
 		c := &v.columns[i]
@@ -112,7 +113,7 @@ func (v *VoucherCSV) Columns() (all []ImportColumn) {
 	return all
 }
 
-// form says how the cells of a column are read that could be read in several ways.
+// form describes the format chosen for a date or amount column.
 func (u *understanding) form(c *csvColumn) string {
 	switch c.name {
 	case "start_date", "expiration_date":
@@ -125,12 +126,12 @@ func (u *understanding) form(c *csvColumn) string {
 		return text
 	}
 	if c.pays == "" {
-		return "" // it has no money, or none yet
+		return "" // no amounts seen
 	}
 	return "money: 1250 is " + u.shows(1250, c.pays)
 }
 
-// shows is money as it is, of an amount as the file has it.
+// shows formats an amount given in the file's unit.
 func (u *understanding) shows(amount int64, currency string) string {
 	if u.Amounts == AmountsMajor {
 		return Money(amount*pow10(exponent(currency)), currency)
@@ -138,7 +139,7 @@ func (u *understanding) shows(amount int64, currency string) string {
 	if minor, whole := u.smallest(decimal{digits: amount}, currency); whole {
 		return Money(minor, currency)
 	}
-	by := pow10(u.theirs[currency]) // 12.50 ISK, which nobody can pay
+	by := pow10(u.theirs[currency]) // below the minor unit, as in 12.50 ISK
 	return fmt.Sprintf("%d.%0*d %s", amount/by, u.theirs[currency], amount%by, currency)
 }
 
@@ -150,12 +151,12 @@ func dateForm(f DateForm) string {
 	return strings.Join(parts, f.Sign)
 }
 
-// Notes say what was found out from all rows, after Understood.
+// Notes describes the inferred formats. Call it after Understood.
 func (v *VoucherCSV) Notes() (notes []string) {
 	u := v.how
 	switch currency := v.pays(); {
 	case currency == "":
-	case u.Amounts == AmountsMajor && exponent(currency) == 0: // as anybody would
+	case u.Amounts == AmountsMajor && exponent(currency) == 0: // needs no note
 	case u.Amounts == AmountsMajor:
 		notes = append(notes, "amounts are read in major units: 12.50 is "+Money(125*pow10(exponent(currency))/10, currency))
 	case u.Amounts == AmountsMinor && !v.export && u.supposed() != "":
@@ -175,7 +176,7 @@ func (v *VoucherCSV) Notes() (notes []string) {
 	return notes
 }
 
-// pays is the first currency whose amounts may be written in two ways; "" for none.
+// pays returns the first currency whose major and minor units differ, or "".
 func (v *VoucherCSV) pays() string {
 	for i := range v.columns {
 		if currency := v.columns[i].pays; v.how.hasUnits(currency) {
@@ -185,7 +186,7 @@ func (v *VoucherCSV) pays() string {
 	return ""
 }
 
-// NamesCodes reports a header that has a column of codes.
+// NamesCodes reports whether header has a code column.
 func NamesCodes(header []string) bool {
 	return slices.ContainsFunc(header, func(name string) bool { return meaningOf(ofCode, name).name == "code" })
 }

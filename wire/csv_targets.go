@@ -7,9 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// The products and collections that a discount is for, or is not for.
+// Product and collection inclusions and exclusions.
 
-// CollectionsNamedMax is how many collections the rows of a file may name. A shop has some dozen categories.
+// CollectionsNamedMax limits the collections named in a file. A typical shop has a few dozen.
 const CollectionsNamedMax = 200
 
 const objectCollection = "products_collection"
@@ -30,16 +30,18 @@ func csvCollections(row *csvRow, cell string) *FieldError {
 	return row.targets(cell, csvNames(func(r *csvRow) *[]string { return &r.collections }), exceptCollections)
 }
 
-// csvNames is csvList for names, between which people also put commas.
+// csvNames is like csvList but also splits at commas.
 func csvNames(at func(*csvRow) *[]string) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		return csvList(at)(row, strings.ReplaceAll(cell, ",", "|"))
 	}
 }
 
-// targets reads a list. In a column that somebody has named it is as people write it: all, shoes only, everything but wine.
+// targets parses a target list. Explicitly mapped columns accept phrases: all, shoes only,
+// everything but wine.
 func (row *csvRow) targets(cell string, only, except func(*csvRow, string) *FieldError) *FieldError {
-	// By 5.00 off shoes, and by 20.00 at most, people mean the order. The column applicable_to of a program means each line.
+	// In "5.00 off shoes" or "at most 20.00", people mean per order. The applicable_to column means
+	// per line.
 	row.offOnce = row.column.meant || row.column.fixed
 	if !row.column.meant {
 		return only(row, cell)
@@ -64,7 +66,7 @@ func (row *csvRow) targets(cell string, only, except func(*csvRow, string) *Fiel
 	return set(row, withBars(said))
 }
 
-// withBars puts a | where people put a comma, and leaves out words like only.
+// withBars replaces commas with | and trims words such as "only".
 func withBars(said []string) string {
 	beside := func(word string) bool { return len(said) > 1 && isName(vocabulary.BesideTargetWords, foldName(word)) }
 	for len(said) > 0 && beside(said[0]) {
@@ -76,8 +78,8 @@ func withBars(said []string) string {
 	return strings.NewReplacer(",", "|", ";", "|").Replace(strings.Join(said, " "))
 }
 
-// finishTargets says which products the discount of the row is for, and that nobody knows who used
-// the code where that is accepted.
+// finishTargets sets the discount's targets, and records past users as unknown if that was
+// accepted.
 func (row *csvRow) finishTargets() *FieldError {
 	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(UsersColumn)) {
 		used.RedeemedBy = &Users{}
@@ -125,14 +127,15 @@ func (row *csvRow) finishTargets() *FieldError {
 	if d.Type == DiscountPercent && d.AmountLimit.Set && row.offOnce {
 		d.AggregatedAmountLimit, d.AmountLimit = d.AmountLimit, Opt[int64]{}
 	}
-	if d == row.given && d.Buy != nil { // two coffees for one, and not a coffee for a cake
+	if d == row.given && d.Buy != nil { // the qualifying purchase must be of the same products
 		d.Buy.Of = d.ApplicableTo
 	}
 	row.how.noteCollections(row.collections)
 	return nil
 }
 
-// finishCardTargets lets a card pay only orders that have nothing else. It pays for an order as a whole, and gets its part of all that comes back.
+// finishCardTargets restricts a card to orders containing only its targets, since a card pays for,
+// and is refunded from, the whole order.
 func (row *csvRow) finishCardTargets() {
 	if row.applicableTo == nil && row.collections == nil && row.out.Conditions == nil {
 		return
@@ -152,5 +155,6 @@ func (u *understanding) noteCollections(names []string) {
 	}
 }
 
-// Collections are those that the rows name, after the last one. Of more than CollectionsNamedMax it has one.
+// Collections returns up to CollectionsNamedMax+1 collections named by rows. Call it after the last
+// row.
 func (v *VoucherCSV) Collections() []string { return v.how.collections }

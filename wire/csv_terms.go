@@ -7,11 +7,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// A value that says its terms, too: 20% (max £15), £5 off when you spend £25. One word that is not known leaves the cell as it is.
+// Values with inline terms: "20% (max £15)", "£5 off when you spend £25". Any unknown word leaves
+// the cell unchanged.
 
 var termSigns = strings.NewReplacer("(", " ", ")", " ", ", ", " ", "%", "% ")
 
-// withoutTerms reads the terms of a value, and returns the value alone; any other cell as it is.
+// withoutTerms records the terms in cell and returns the bare value.
 func (row *csvRow) withoutTerms(cell string) string {
 	if row.how == nil || !strings.ContainsAny(cell, " (") {
 		return cell
@@ -38,7 +39,7 @@ func isTermWord(word string) bool {
 	return !strings.ContainsAny(word, digits) && isName(vocabulary.MostWords+vocabulary.LeastWords+vocabulary.BesideLeastWords+vocabulary.OffWords, foldName(word))
 }
 
-// termsOf reads words with an amount behind them, again and again.
+// termsOf parses a sequence of keywords, each followed by an amount.
 func (row *csvRow) termsOf(said []string, cell string, percent bool) (terms []csvMoney, ok bool) {
 	for {
 		begin := slices.IndexFunc(said, func(word string) bool { return !isTermWord(word) })
@@ -61,7 +62,8 @@ func (row *csvRow) termsOf(said []string, cell string, percent bool) (terms []cs
 			return nil, false
 		case has(vocabulary.LeastWords), f.currency != "" && has(" off ") && !has(vocabulary.MostWords):
 			column.name, term.at = "minimum_order_amount", func(r *csvRow) *Opt[int64] { return &r.conditions().MinimumAmount }
-		case percent && has(vocabulary.MostWords) && !has(vocabulary.BesideLeastWords): // on orders up to 100.00 is something else
+		// "on orders up to 100.00" is not a cap
+		case percent && has(vocabulary.MostWords) && !has(vocabulary.BesideLeastWords):
 			column.name, term.at = "discount_amount_limit", func(r *csvRow) *Opt[int64] { return &r.amountLimit }
 		default:
 			return nil, false

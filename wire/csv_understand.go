@@ -8,44 +8,45 @@ import (
 	"time"
 )
 
-// A cell alone often does not tell what it means: 5000 may be fifty euros or five thousand, 01/02 the
-// first of February or the second of January. understanding finds it out from all rows. While a
-// file is studied, it notes what each cell would settle; result draws the conclusions.
+// Format inference. A single cell is often ambiguous: 5000 may be cents or euros, and 01/02 may be
+// in January or February. The analysis pass collects evidence from all rows, and
+// VoucherCSV.Understood resolves it.
 
-// understanding is how the cells of a file are read, and what was seen of them.
+// understanding holds a file's parsing options and the evidence collected so far.
 type understanding struct {
 	ImportReading
-	zone                                  *time.Location
-	studying                              bool
-	ofCards                               bool           // the column of codes is called a card, and none says that they take something off
-	theirs                                map[string]int // VoucherCSV.Digits
+	zone     *time.Location
+	studying bool
+	// the code header suggests cards, and no column suggests discounts
+	ofCards                               bool
+	theirs                                map[string]int // see VoucherCSV.Digits
 	forms                                 map[dateKey]dateOrder
 	dates                                 map[dateKey]*datesSeen
-	read                                  map[string]*readDate // cells that were read before
+	read                                  map[string]*readDate
 	amounts                               amountsSeen
-	lost                                  []loss // in the order in which they were seen
+	lost                                  []loss // in order of appearance
 	doubts                                []Doubt
-	segments, collections                 []string // that rows name
+	segments, collections                 []string // named by rows
 	noLimit, noBalance, noKind, zeroLimit gapSeen
 	limited, minus                        gapSeen
-	morning                               place // the first end that is the beginning of a day
+	morning                               place // first expiration at midnight
 	asked                                 struct {
 		currency string
 		digits   int
-	} // by digits
+	}
 }
 
-// loss is a column that says what a code here cannot have.
+// loss is a column whose data cannot be imported.
 type loss struct {
 	place
 	rows   int
 	why    string
-	needed bool // the codes would be worth something else without it
+	needed bool // dropping it would change the codes' value
 }
 
 func (u *understanding) lose(column *csvColumn, cell string, line int, why string) {
 	if u.Skips(column.header) {
-		return // the row is refused alone
+		return // only the row is rejected
 	}
 	for i := range u.lost {
 		if u.lost[i].column == column.header {
@@ -56,7 +57,7 @@ func (u *understanding) lose(column *csvColumn, cell string, line int, why strin
 	u.lost = append(u.lost, loss{place{column.header, shown(cell), line}, 1, why, column.needed})
 }
 
-// losses says what has to be accepted.
+// losses describes the data loss that the user must accept.
 func (u *understanding) losses() (unclear []string) {
 	for _, l := range u.lost {
 		rows := "1 row"
@@ -75,19 +76,20 @@ func (u *understanding) losses() (unclear []string) {
 	return unclear
 }
 
-// ShellWord is a name that a shell leaves as it is: in double quotes it would put in variables, and run
-// what stands between backticks.
+// ShellWord single-quotes name for a shell. Double quotes would still expand variables and
+// backticks.
 func ShellWord(name string) string { return "'" + strings.ReplaceAll(name, "'", `'\''`) + "'" }
 
-// UsersColumn says who used a code. It is lost only where nobody says it.
+// UsersColumn is the header for a code's past users. Dropping it affects only rows that do not list
+// them.
 const UsersColumn = "Redeemed By"
 
-// dropped reports a column that is not read.
+// dropped reports whether a column is ignored.
 func (u *understanding) dropped(header string) bool {
 	return foldName(header) != foldName(UsersColumn) && u.mayLose(header)
 }
 
-// mayLose reports a column whose content the codes may lose.
+// mayLose reports whether the user accepted losing a column's data.
 func (u *understanding) mayLose(header string) bool {
 	return u != nil && u.Drops(header)
 }
@@ -97,7 +99,6 @@ type dateKey struct {
 	sign   byte
 }
 
-// place is a cell in a message.
 type place struct {
 	column, cell string
 	line         int
@@ -123,20 +124,21 @@ func newUnderstanding(how ImportReading, studying bool) (*understanding, error) 
 	return u, nil
 }
 
-// datesSeen is what the dates of a column allow that have one sign between their numbers.
+// datesSeen holds the evidence for one column and date separator.
 type datesSeen struct {
-	all  dateOrder // orders that all of them allow
-	open place     // the first that is two days
-	as   written   // this one
+	all  dateOrder // orders valid for every date
+	open place     // first ambiguous date
+	as   written   // its parsed form
 	yearsSeen
 }
 
-// readDate is what parseDate says of a cell.
+// readDate is a cached result of parseDate.
 type readDate struct {
 	written
 	none  bool
 	wrong string
-	// noted is the column whose form it has told, and at the instant that it was as a start and as an end.
+	// noted is the column for which evidence was recorded. at caches the timestamp as a start and
+	// as an end.
 	noted string
 	at    [2]struct {
 		order dateOrder
@@ -145,7 +147,7 @@ type readDate struct {
 	}
 }
 
-// readDatesMax bounds what is remembered. Codes of millions of rows end on few days.
+// readDatesMax limits the date cache. Even large files have few distinct dates.
 const readDatesMax = 1024
 
 func (u *understanding) readDate(cell string) *readDate {
@@ -155,12 +157,11 @@ func (u *understanding) readDate(cell string) *readDate {
 	d := new(readDate)
 	d.written, d.none, d.wrong = parseDate(cell)
 	if len(u.read) < readDatesMax {
-		u.read[strings.Clone(cell)] = d // the cell is a part of its row
+		u.read[strings.Clone(cell)] = d // cell aliases the row buffer
 	}
 	return d
 }
 
-// date reads a cell.
 func (u *understanding) date(column, cell string, line int, end bool) (t Time, wrong string) {
 	read := u.readDate(cell)
 	if read.none || read.wrong != "" {
@@ -202,7 +203,7 @@ func (u *understanding) date(column, cell string, line int, end bool) (t Time, w
 	if !as.known || as.order != order {
 		as.order, as.time, as.known = order, w.at(order, u.zone, end), true
 	}
-	if end && (as.time == 0 || w.instant.IsZero() && as.time < firstDays) { // an export of ours has instants, and no 0
+	if end && (as.time == 0 || w.instant.IsZero() && as.time < firstDays) { // Scrip exports have nonzero timestamps
 		return 0, "is a placeholder date: leave the cell empty for a code that never expires"
 	}
 	return as.time, ""
@@ -210,16 +211,16 @@ func (u *understanding) date(column, cell string, line int, end bool) (t Time, w
 
 const twoDays = "is an ambiguous date: write it like 2026-11-23"
 
-// firstDays are those of 1970, in any time zone. A program writes them, or 1900, of a date that it does not have.
+// firstDays covers the Unix epoch in any time zone. Programs write it, or 1900, for a missing date.
 const firstDays = Time(48 * time.Hour / time.Millisecond)
 
-// settleDates finds the order of each column. One whose rows leave it open has that of another
-// column with the same sign.
+// settleDates resolves each column's date order. An ambiguous column inherits the order of another
+// with the same separator.
 func (u *understanding) settleDates() (unclear []string) {
 	if u.Dates != "" {
 		return nil
 	}
-	settled := make(map[byte]dateOrder) // orders of the columns that settle one
+	settled := make(map[byte]dateOrder) // orders of unambiguous columns
 	for key, seen := range u.dates {
 		if seen.all != 0 && seen.all&(seen.all-1) == 0 {
 			settled[key.sign] |= seen.all
@@ -244,30 +245,30 @@ func (u *understanding) settleDates() (unclear []string) {
 	return unclear
 }
 
-// amountsSeen is what the numbers of a file tell of its money. What depends on the mark of fractions is
-// noted for both: at 0 for a point, at 1 for a comma.
+// amountsSeen holds the evidence about amounts. Arrays are indexed by decimal separator: 0 for
+// point, 1 for comma.
 type amountsSeen struct {
-	point, comma bool     // a number can only be read with this mark
-	open         place    // the first amount of money that can be read with both
-	thousands    [2]place // and the first in a currency without cents, which is a thousand if fractions begin with the other mark
+	point, comma bool     // some number requires this separator
+	open         place    // first amount valid with either
+	thousands    [2]place // likewise without cents, by thousands separator
 	short        [2]bool  // a fraction has one or two digits
-	three        [2]place // the first that has three, and may be a thousand
+	three        [2]place // first with three, which may be a thousands group
 	units        [2]unitsSeen
-	supposed     unitsSeen // by which the unit was settled, though they do not tell it
-	small        place     // the first per cent, while all are below 1
-	large        bool      // one is not
+	supposed     unitsSeen // basis of an assumed unit
+	small        place     // first percentage below 1
+	large        bool      // some percentage is above 1
 }
 
-// unitsSeen are the first amounts of each kind that are not zero, in currencies that have cents.
+// unitsSeen holds the first nonzero amount of each form, in currencies with minor units.
 type unitsSeen struct {
 	fraction place // has cents, or is written with its currency
-	zeros    place // has marks, and a fraction of zeros at most
-	known    place // is a whole number under a name that the docs have always had
-	unknown  place // and under another one
+	zeros    place // has separators but no nonzero fraction
+	known    place // integer under an original documented header
+	unknown  place // integer under another header
 	currency string
 }
 
-// weighNumber notes which mark a number has.
+// weighNumber records evidence about the decimal separator.
 func (u *understanding) weighNumber(f *numeral, column, cell string, line int, money bool) {
 	s := &u.amounts
 	switch {
@@ -281,7 +282,7 @@ func (u *understanding) weighNumber(f *numeral, column, cell string, line int, m
 	}
 }
 
-// weighAmount notes what an amount tells of the unit.
+// weighAmount records evidence about the unit.
 func (u *understanding) weighAmount(f *numeral, of *csvColumn, cell string, line int, currency string) {
 	if of.fixed {
 		return
@@ -293,7 +294,7 @@ func (u *understanding) weighAmount(f *numeral, of *csvColumn, cell string, line
 	}
 	u.weighNumber(f, column, cell, line, thousand < 0)
 	if f.cents || f.isSmall() {
-		return // which says nothing of the others
+		return // no evidence about other amounts
 	}
 	both := [...]decimal{f.point, f.comma}
 	for i, d := range both {
@@ -329,7 +330,7 @@ func (u *understanding) weighAmount(f *numeral, of *csvColumn, cell string, line
 	}
 }
 
-// settleAmounts finds the mark of fractions and the unit of money.
+// settleAmounts resolves the decimal separator and the unit of amounts.
 func (u *understanding) settleAmounts() (unclear []string) {
 	s := &u.amounts
 	found := u.Decimal == "" && s.point != s.comma
@@ -339,7 +340,7 @@ func (u *understanding) settleAmounts() (unclear []string) {
 		}
 	}
 	if three := s.three[strings.Index(".,", u.Decimal)]; found && three.line > 0 && s.short[strings.Index(".,", u.Decimal)] {
-		s.open, found = three, false // €12.50 and €1.250: nobody writes one amount with two decimals, and another with three
+		s.open, found = three, false // €12.50 and €1.250 are inconsistent
 		u.Decimal = ""
 	}
 	u.settleThousands()
@@ -372,7 +373,7 @@ func (u *understanding) settleAmounts() (unclear []string) {
 	return unclear
 }
 
-// decimal is what a number means.
+// decimal returns the value of f under the file's decimal separator.
 func (u *understanding) decimal(f *numeral) (d decimal, ok bool) {
 	switch {
 	case f.point.ok && (!f.comma.ok || f.point.same(f.comma)):

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// countedHeader finds the column that a name with such a word means.
+// countedHeader maps a header that starts or ends with a word such as "count".
 func countedHeader(header string) (plain string, m meaning, ok bool) {
 	said := words(header)
 	n := len(said)
@@ -33,7 +33,7 @@ func countedHeader(header string) (plain string, m meaning, ok bool) {
 	return plain, m, hasWord(" redeemed_quantity uses_left redemption_quantity redemption_per_customer ", m.name)
 }
 
-// besideUnit is what a name means behind which a unit of money stands, or another remark in brackets.
+// besideUnit maps a header followed by a unit or a bracketed remark.
 func besideUnit(plain, unit string) (m meaning, ok bool) {
 	m = meaningOfColumn(plain, false)
 	folded := foldName(plain)
@@ -49,7 +49,7 @@ func besideUnit(plain, unit string) (m meaning, ok bool) {
 	return m, unitOfMoney(m.name, folded)
 }
 
-// askUnit says with which words a request settles the unit.
+// askUnit records a question about the unit and returns its message.
 func (u *understanding) askUnit(at place, currency string) string {
 	major, minor, _ := u.either(at, currency)
 	u.doubts = append(u.doubts, Doubt{Kind: QuestionAmounts, Column: at.column, Cell: at.cell, Line: at.line,
@@ -57,7 +57,7 @@ func (u *understanding) askUnit(at place, currency string) string {
 	return fmt.Sprintf("%s, and the unit of amounts is ambiguous. Use --amounts major for %s, or --amounts minor for %s", at, major, minor)
 }
 
-// either is an amount in both units. both is false where it would be too much in the larger one.
+// either formats an amount in both units. both is false if it overflows in major units.
 func (u *understanding) either(at place, currency string) (major, minor string, both bool) {
 	f, _ := parseFigure(at.cell)
 	d, _ := u.decimal(&f)
@@ -66,8 +66,8 @@ func (u *understanding) either(at place, currency string) (major, minor string, 
 	return Money(large, currency), Money(small, currency), both
 }
 
-// supposed says which unit money has, where neither the file nor the request did: programs write whole
-// numbers in the smallest, and people mean fifty by 50. It is "" where the unit is certain.
+// supposed returns a note if the unit was assumed, or "". Programs write integers in minor units,
+// but people use major units.
 func (u *understanding) supposed() string {
 	s := u.amounts.supposed
 	if s.known.line == 0 {
@@ -80,7 +80,7 @@ func (u *understanding) supposed() string {
 	return fmt.Sprintf("%s, and is read as %s: the unit of amounts is ambiguous. Use --amounts major for %s, or --amounts minor for %s", s.known, minor, major, minor)
 }
 
-// smallest is an amount in the smallest unit of whoever wrote the file, in ours.
+// smallest converts the source system's minor units to Scrip's.
 func (u *understanding) smallest(d decimal, currency string) (minor int64, whole bool) {
 	theirs, differ := u.theirs[currency]
 	if !differ {
@@ -90,22 +90,22 @@ func (u *understanding) smallest(d decimal, currency string) (minor int64, whole
 	return d.scaled(u.digits(currency))
 }
 
-// hasUnits reports that an amount in the smallest unit is another number than one as people write it.
+// hasUnits reports whether a currency's major and minor units differ.
 func (u *understanding) hasUnits(currency string) bool {
 	return u.digits(currency) > 0 || u.theirs[currency] > 0
 }
 
-// Money writes an amount as people do: 12.50 EUR.
+// Money formats minor units for display, as in 12.50 EUR.
 func Money(amount int64, currency string) string {
-	c, _ := coupon.ParseCurrency(currency) // none has no digits
+	c, _ := coupon.ParseCurrency(currency) // the zero currency has exponent 0
 	return strings.TrimSpace(c.Decimal(amount) + " " + currency)
 }
 
-// withoutCents are currencies that have a smaller unit in ISO 4217, and none in use. Nobody writes three decimals of them.
+// withoutCents lists currencies whose ISO 4217 minor unit is unused, so three decimals never occur.
 const withoutCents = " HUF IDR COP TWD IRR LBP LAK MMK ALL AMD TZS UZS CRC "
 
-// thousand tells of an amount like 2.000 Ft which of both marks stands between its thousands: 0 for a point, 1 for a comma. It is -1
-// for an amount that has one meaning, or whose currency may have three decimals.
+// thousand returns the thousands separator in an amount like 2.000 Ft: 0 for point, 1 for comma. It
+// returns -1 if the amount is unambiguous or may have three decimals.
 func (f *numeral) thousand(currency string) int {
 	switch {
 	case !f.point.ok || !f.comma.ok || f.point.same(f.comma) || currency == "" || exponent(currency) > 0 && !hasWord(withoutCents, currency):
@@ -117,7 +117,7 @@ func (f *numeral) thousand(currency string) int {
 	return -1
 }
 
-// settleThousands finds the mark of fractions where amounts have those of thousands alone.
+// settleThousands infers the decimal separator from thousands separators.
 func (u *understanding) settleThousands() {
 	s := &u.amounts
 	point, comma := s.thousands[0].line > 0, s.thousands[1].line > 0
@@ -132,7 +132,7 @@ func (u *understanding) settleThousands() {
 	}
 }
 
-// unread reports amounts that could not be read before the mark of fractions was known.
+// unread reports whether any amount needed the decimal separator before it was inferred.
 func (s *amountsSeen) unread() bool {
 	return s.open.line+s.thousands[0].line+s.thousands[1].line > 0
 }

@@ -9,10 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Columns in which people say in their own way how often a code can be used: yes under "Single use" or "Used", 3
-// under "Uses left".
+// Informal usage columns: yes under "Single use" or "Used", 3 under "Uses left".
 
-// usesSetterOf is setterOf for them.
 func usesSetterOf(name string) func(*csvRow, string) *FieldError {
 	switch name {
 	case "single_use":
@@ -27,7 +25,7 @@ func usesSetterOf(name string) func(*csvRow, string) *FieldError {
 			if isZeroAsDash(cell) {
 				cell = "0"
 			}
-			if isUnlimited(cell) && strings.Trim(cell, "-–— ") != "" { // of what is left, a dash may be nothing
+			if isUnlimited(cell) && strings.Trim(cell, "-–— ") != "" { // a dash here may mean zero
 				row.setUnlimited(cell)
 				return nil
 			}
@@ -39,7 +37,7 @@ func usesSetterOf(name string) func(*csvRow, string) *FieldError {
 	return conditionSetterOf(name)
 }
 
-// csvUses counts how often a code was used. Many lists say yes of one that was.
+// csvUses parses a usage count or a yes/no flag.
 func csvUses(row *csvRow, cell string) *FieldError {
 	if row.how != nil && row.saysUsed(cell) {
 		return nil
@@ -58,7 +56,8 @@ func countUses(row *csvRow, cell string) *FieldError {
 	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedQuantity })(row, cell)
 }
 
-// mayHaveSpent reports money in a column of uses. Some programs write one use as 1.0.
+// mayHaveSpent reports whether a usage cell looks like an amount. Some programs write one use as
+// 1.0.
 func (c *csvColumn) mayHaveSpent(cell string) bool {
 	if _, plain := plainDigits([]byte(cell)); plain {
 		return false
@@ -67,7 +66,8 @@ func (c *csvColumn) mayHaveSpent(cell string) bool {
 	return wrong == "" && !f.percent && (currenciesOf(f.currency) != "" || c.spends && f.currency == "" && (f.price || f.point.places == 2 || f.comma.places == 2))
 }
 
-// settleUsedMoney reads such a cell once the kind of its row is known: a card has spent it. The amounts are not settled yet.
+// settleUsedMoney parses such a cell as spend for a card and as a count otherwise. It runs before
+// amounts are resolved.
 func (row *csvRow) settleUsedMoney() *FieldError {
 	said := row.usedMoney
 	if said.column == nil {
@@ -81,13 +81,13 @@ func (row *csvRow) settleUsedMoney() *FieldError {
 	return under(said.column.header, countUses(row, said.cell))
 }
 
-// hasSpentUntold reports a card that was used and still can be, where no amount says how much of it is gone.
+// hasSpentUntold reports whether a card is partly used by an unknown amount.
 func (row *csvRow) hasSpentUntold() bool {
 	r := &row.out.Redemption
 	return r.RedeemedQuantity.Or(0) > 0 && r.RedeemedAmount.Or(0) == 0 && r.Quantity != r.RedeemedQuantity
 }
 
-// csvPerCustomer reads the limit for each customer. A till writes 0 where it has none.
+// csvPerCustomer parses the per-customer limit. POS systems write 0 for none.
 func csvPerCustomer(row *csvRow, cell string) *FieldError {
 	if said := strings.TrimSpace(cell); row.how != nil && (said == "0" || said == "-1") {
 		return nil
@@ -95,7 +95,7 @@ func csvPerCustomer(row *csvRow, cell string) *FieldError {
 	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.PerCustomer })(row, cell)
 }
 
-// saysUsed reads yes and no. A number may count something.
+// saysUsed parses a yes/no usage flag. Digits are excluded, since they may be counts.
 func (row *csvRow) saysUsed(cell string) bool {
 	yes, ok := spelling.YesNo(cell)
 	if !ok || strings.ContainsAny(cell, digits) {
@@ -107,8 +107,7 @@ func (row *csvRow) saysUsed(cell string) bool {
 	return true
 }
 
-// usedOf reads how often a code was used and can be, as screens of shops show it: 3/100, 5 of 10, 2 / ∞. It is false for any
-// other cell.
+// usedOf parses a count and limit (3/100, 5 of 10, 2 / ∞) and reports whether cell has that form.
 func (row *csvRow) usedOf(cell string) bool {
 	if row == nil || row.how == nil {
 		return false
@@ -120,7 +119,7 @@ func (row *csvRow) usedOf(cell string) bool {
 	return is
 }
 
-// looksUsedOf is for a cell of which nobody has said so. 03/28 is a month, and 24/7 no count.
+// looksUsedOf is the stricter check for unmapped cells. It rejects 03/28 and 24/7.
 func looksUsedOf(cell string) bool {
 	used, most, is := parseUsedOf(cell)
 	return is && (most.Null || used <= most.Value) && (used == 0 || !strings.HasPrefix(cell, "0"))
@@ -145,7 +144,7 @@ func parseUsedOf(cell string) (used int64, most Opt[int64], is bool) {
 	return 0, most, false
 }
 
-// usesInWords reads a limit that is no number: single use, 5 times, 1 per customer, first 50.
+// usesInWords parses a limit phrase: single use, 5 times, 1 per customer, first 50.
 func (row *csvRow) usesInWords(cell string) bool {
 	text, _ := withoutWords(strings.ToLower(strings.TrimSpace(cell)), vocabulary.BeforeLimitWords, "")
 	if at := strings.LastIndexByte(text, ' '); at > 0 && isName(vocabulary.BehindLimitWords, foldName(text[at+1:])) {
@@ -178,8 +177,7 @@ func (row *csvRow) usesInWords(cell string) bool {
 	return true
 }
 
-// settleUses finds the limits of a code that says them in another way than by a number, or says how many uses
-// are left.
+// settleUses derives limits from flags and remaining uses.
 func (row *csvRow) settleUses() *FieldError {
 	r := &row.out.Redemption
 	if row.most.Set {
@@ -224,7 +222,7 @@ func (row *csvRow) settleUses() *FieldError {
 	return nil
 }
 
-// left refuses a code that is said to be used where nothing says so: it would be new again.
+// left rejects a code marked as used without a count or balance, which would be imported as new.
 func (row *csvRow) left() *FieldError {
 	used := row.out.Redemption.RedeemedQuantity.Or(0) > 0
 	spent := used || row.gift.Balance.Or(1) == 0 || row.card.Balance.Or(1) == 0
@@ -232,7 +230,7 @@ func (row *csvRow) left() *FieldError {
 	if (row.usedUp == "" || spent) && (row.usedPart+row.usedAt == "" || told) {
 		return nil
 	}
-	if row.usedUp+row.usedPart == "" && row.out.Redemption.Quantity.Null { // it has no limit, and goes on
+	if row.usedUp+row.usedPart == "" && row.out.Redemption.Quantity.Null { // unlimited, so still usable
 		return nil
 	}
 	if row.usedPart == "" && row.usedOnce() {
@@ -243,7 +241,7 @@ func (row *csvRow) left() *FieldError {
 		shown(cmp.Or(row.usedUp, row.usedPart, row.usedAt)))
 }
 
-// saysWhen reads the day on which a code was used: Redeemed at.
+// saysWhen parses a usage date such as "Redeemed at".
 func (row *csvRow) saysWhen(cell string) bool {
 	if row == nil || row.how == nil || row.how.Type == VoucherGift || row.how.Type == VoucherLoyalty ||
 		!slices.ContainsFunc(words(row.column.header), func(word string) bool { return hasWord(vocabulary.UsedWords, word) }) {
@@ -256,7 +254,6 @@ func (row *csvRow) saysWhen(cell string) bool {
 	return true
 }
 
-// usedOnce reports a discount that can be used once: used, it has nothing left.
 func (row *csvRow) usedOnce() bool {
 	kind := row.out.Type
 	if kind == "" {
@@ -273,7 +270,7 @@ func (row *csvRow) usedOnce() bool {
 	return !limit.Set || limited && uses == 1
 }
 
-// csvUsable is for a column that says how often a code can still be used, whether it can, or until when.
+// csvUsable parses remaining uses, an active flag or an expiration date.
 func csvUsable(row *csvRow, cell string) *FieldError {
 	uses, plain := plainDigits([]byte(strings.TrimSpace(cell)))
 	switch {
@@ -294,7 +291,8 @@ func csvUsable(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// settleUsable refuses a number that may be of all uses or of those that are left, and a 1 that may be yes or one use.
+// settleUsable rejects a number that may be total or remaining uses, and a 1 that may be "yes" or
+// one use.
 func (row *csvRow) settleUsable() *FieldError {
 	r := &row.out.Redemption
 	if row.usable.column == nil {
@@ -313,7 +311,7 @@ func (row *csvRow) settleUsable() *FieldError {
 	return under(row.usable.column.header, csvLeftOrUsed(true)(nil, row.usable.cell))
 }
 
-// isZeroAsDash reports 0 as a spreadsheet shows it to accountants: a dash with room for the decimals behind it.
+// isZeroAsDash matches the accounting format for zero: a dash padded with spaces.
 func isZeroAsDash(cell string) bool {
 	return strings.TrimSpace(cell) == "-" && strings.HasSuffix(cell, " ")
 }
@@ -325,20 +323,21 @@ func (row *csvRow) setUnlimited(cell string) {
 	row.limitUnknown = isPlaceholder(cell) && hasWord(" na nvt ka so nat undefined ", foldName(cell))
 }
 
-// isNoLimit is isUnlimited for a limit, where databases write -1. Of what is left that may be one use too many.
+// isNoLimit is like isUnlimited but also accepts -1. It is not for remaining uses, where -1 may
+// mean overuse.
 func isNoLimit(cell string) bool {
 	return strings.TrimSpace(cell) == "-1" || !strings.ContainsAny(cell, digits) && isUnlimited(cell)
 }
 
 func isUnlimited(cell string) bool {
-	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // which programs write for a cell that was empty
+	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // NaN is an empty cell
 		return false
 	}
 	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || strings.TrimSpace(cell) == "∞" ||
 		hasWord(vocabulary.UnlimitedCells, strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
 }
 
-// settleSpent counts the uses of a discount that stands in a list of cards: the column that has money for those has times for it.
+// settleSpent reads the spend column as a usage count for a discount in a file of cards.
 func (row *csvRow) settleSpent() *FieldError {
 	isCard := row.out.Type == VoucherGift || row.out.Type == VoucherLoyalty || row.gift.Amount.Set || row.gift.Balance.Or(0) > 0
 	isDiscount := row.discount != nil || row.discountType != "" || row.value != "" || row.out.Type == VoucherDiscount

@@ -12,175 +12,175 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Rows are the rows below the header of a file, of whatever kind the file is.
+// Rows iterates over the data rows of a file in any format.
 type Rows interface {
-	// Read returns the next row, valid until the next call. At the end the error is io.EOF; a
-	// *csvrows.Error concerns this row alone; any other error is the file's.
+	// Read returns the next row, valid until the next call, or io.EOF. A *csvrows.Error affects
+	// only that row; other errors affect the file.
 	Read() ([]string, error)
-	// Line returns the line on which the row that was read last begins.
+	// Line returns the starting line of the last row read.
 	Line() int
-	// Key names the column that tells the rows apart.
+	// Key sets the column that identifies a row.
 	Key(column int)
 }
 
-// VoucherCSV reads codes from a CSV file. Its first row names the columns (package vocabulary),
-// whatever the case and whatever stands between the words. Another column becomes a
-// metadata key where its name begins with metadata., or where it is text and no word of its name
-// says that it restricts a code.
+// VoucherCSV reads codes from a CSV file. Headers are matched against package vocabulary, ignoring
+// case and separators. Other columns become metadata if prefixed with "metadata.", or if they hold
+// text and their name suggests no restriction.
 type VoucherCSV struct {
 	rows      Rows
 	columns   []csvColumn
-	code      int // the column of codes
-	balance   int // that of what cards have left, in a file that is studied; -1 for none
+	code      int // index of the code column
+	balance   int // index of the balance column in an analyzed file, or -1
 	spare     []VoucherImport
 	gifts     []Gift
-	codeText  string // what stands there in the row that was read last
-	export    bool   // the file is an export of ours
-	guarded   bool   // and text that a spreadsheet would change may have an apostrophe before it
-	paths     bool   // it has a column that only an export with chosen columns has
-	unlimited bool   // an empty cell is no limit of uses
-	alone     bool   // the file has codes and nothing else
-	line      int    // of the header
+	codeText  string // raw code cell of the last row
+	export    bool   // the file is a Scrip export
+	guarded   bool   // the export may have apostrophe escapes
+	paths     bool   // some header is a field path of a custom export
+	unlimited bool   // an empty limit means unlimited
+	alone     bool
+	line      int // of the header
 	zone      *time.Location
-	how       *understanding // nil where every cell means what it says alone, as in jobs that an earlier version began
+	how       *understanding // nil for strict parsing, as in jobs started by earlier versions
 	above     rowsAbove
-	cards     bool // the file has columns for what cards have left, and none for discounts
-	unseen    bool // nobody looks at the metadata of the rows
-	// unseenNames is the length of the names of what is left out then, and cellBytes that of the cells of the row.
+	cards     bool // has balance columns but no discount columns
+	unseen    bool
+	// unseenNames and cellBytes are the sizes of the omitted metadata keys and the row's cells.
 	unseenNames, cellBytes int
-	row                    csvRow        // the one that was read last
-	made                   Discount      // its discount, where columns say it
-	studied                VoucherImport // what it became, where nobody keeps it
-	alike                  *alikeRows    // nil where rows are not remembered
-	bare                   bool          // it has a code and nothing else
+	row                    csvRow        // last row read
+	made                   Discount      // backs its discount
+	studied                VoucherImport // reused result when the caller does not retain it
+	alike                  *alikeRows    // nil if caching is disabled
+	bare                   bool          // the last row has only a code
 	fixes                  fixes
 	strange                []strangeSeen
-	says                   verdict // of the row that was read last
-	odd                    string  // what sets it apart from the rows above, for Unread
-	freed                  bool    // the row that was read last is as Freed says
+	says                   verdict // of the last row
+	odd                    string  // outlier warning, for Unread
+	freed                  bool    // see Freed
 }
 
 type csvColumn struct {
-	header     string
-	plain      string                            // the header without a unit
-	unit       string                            // what the header says of money, or %
-	cents      bool                              // it says that money is in the smallest unit
-	utc        bool                              // and that its moments are in UTC
-	key        string                            // in the metadata
-	name       string                            // in vocabulary.Codes; "" for one that is not there
-	first      bool                              // the first release had the name
-	set        func(*csvRow, string) *FieldError // nil: metadata
-	twin       int                               // an earlier column for the same; -1 for none
-	limits     bool                              // it says of every code who may use it
-	pays       string                            // the currency of its first amount of money; "" while it has none
-	needed     bool                              // without it money or uses would be back, or nothing taken off
-	figures    figures                           // what was counted of one that nobody knows
-	somebody   bool                              // it is no metadata, since it names persons
-	misspelt   bool                              // its name is nearly one that weighs
-	fixed      bool                              // it reads the cell of a correction
-	meant      bool                              // somebody has said what it is
-	spends     bool                              // it counts uses, and its name fits the money that a card has spent, too
-	callsKinds bool                              // a cell of it is a word for a gift card, or for a type of discount
-	state      *ColumnMeaning                    // under which of its cells a code works, where somebody has said so
+	header string
+	plain  string                            // the header without a unit
+	unit   string                            // currency or % from the header
+	cents  bool                              // the header specifies minor units
+	utc    bool                              // the header specifies UTC
+	key    string                            // metadata key
+	name   string                            // name in vocabulary.Codes, or ""
+	first  bool                              // the first release recognized the header
+	set    func(*csvRow, string) *FieldError // nil: metadata
+	twin   int                               // earlier column for the same field, or -1
+	limits bool                              // restricts the users of any voucher type
+	pays   string                            // currency of its first amount, or ""
+	// dropping it would restore value or uses, or remove the discount
+	needed     bool
+	figures    figures // statistics for an unrecognized column
+	somebody   bool    // personal data, omitted from metadata
+	misspelt   bool    // the header nearly matches a significant column
+	fixed      bool
+	meant      bool           // mapped by the user
+	spends     bool           // a usage count whose header could also mean spend
+	callsKinds bool           // some cell names a voucher or discount type
+	state      *ColumnMeaning // the user's status mapping, if any
 }
 
-// csvRow is a row while its cells come in: the discount and the gift are put
-// together once all are known.
+// csvRow accumulates a row's cells. The discount and gift are built once all are read.
 type csvRow struct {
 	out                   *VoucherImport
 	zone                  *time.Location
 	how                   *understanding
-	column                *csvColumn // of the cell that is being read
+	column                *csvColumn // current column
 	line                  int
 	money                 []csvMoney // in the order of the columns
-	off                   bool       // its status says that it does not work
-	notYet                bool       // and that it will from its start on
-	usedUp                string     // the status that says that nothing is left
-	usedPart              string     // and one that says that something is
-	spent                 string     // what was used of it, in a list of cards
-	spentIn               *csvColumn // of spent
-	usedMoney             csvAside   // money in the column of uses
-	usedAt                string     // the day on which the code was used
+	off                   bool       // disabled by its status
+	notYet                bool       // inactive until its start date
+	usedUp                string     // status meaning fully used
+	usedPart              string     // status meaning partly used
+	spent                 string     // spend cell in a file of cards
+	spentIn               *csvColumn
+	usedMoney             csvAside // money in the column of uses
+	usedAt                string   // the day on which the code was used
 	value                 string
-	valued                *csvColumn // of value
-	settled               int64      // what value means
-	discount              *Discount  // whole
-	discountSaid          bool       // by a correction
+	valued                *csvColumn
+	settled               int64     // parsed value
+	discount              *Discount // complete discount
+	discountSaid          bool
 	discountType          string
-	dashed                bool   // its balance is a dash for 0, which a spreadsheet writes beside discounts, too
-	supposed              bool   // it is money off for its currency alone
-	inWords               bool   // discountType is told in words that no program writes
-	unit                  string // the currency that stands beside them
+	dashed                bool   // the balance is an accounting dash, which discount rows also have
+	supposed              bool   // amount off inferred from the currency alone
+	inWords               bool   // discountType came from a handwritten phrase
+	unit                  string // currency from that phrase
 	applicableTo          []string
 	collections           []string
-	offOnce               bool       // its money is off all of these together
-	given                 *Discount  // a thing that it gives, by an answer or a correction
-	balances              bool       // it has a minus, in a file with a column for what cards have left
+	offOnce               bool       // the amount applies once across all targets
+	given                 *Discount  // free item from an answer or correction
+	balances              bool       // negative value in a file with a balance column
 	negative              string     // value with its minus
-	zero                  *csvColumn // whose limit is 0
+	zero                  *csvColumn // column with a limit of 0
 	amountLimit           Opt[int64]
 	unitType              string
 	effect                string
 	gift                  Gift
-	made                  *Discount // room for that of the columns
+	made                  *Discount // storage for a discount built from columns
 	card                  LoyaltyCard
 	metadata              []csvMember
 	limitUnknown          bool // see setUnlimited
 	usesLeft              Opt[int64]
-	usable                csvAside   // a number that may be of all uses, or a 1 that may be yes
-	most                  Opt[int64] // the limit that stands beside the uses: 3/100
-	single, once          Opt[bool]  // one use, in all or for each customer
+	usable                csvAside   // ambiguous count; see settleUsable
+	most                  Opt[int64] // the limit in 3/100
+	single, once          Opt[bool]  // single use, overall or per customer
 	forEach               bool       // a correction limits it for each customer
-	byNobody              bool       // somebody has accepted that its uses so far count for no customer
-	rests                 string     // the kind of the question by whose answer it is worth more or less
-	began                 bool       // it says what the card began with
-	kind                  string     // what somebody has said that it is
-	leftOut               string     // or why it is left out
+	byNobody              bool       // the user accepted that past uses count toward no customer
+	rests                 string     // kind of question whose answer affects the value
+	began                 bool
+	kind                  string // type chosen by the user
+	leftOut               string
 	strange               strange
-	unread                bool // something stands for its balance that is no amount
+	unread                bool // the balance cell is not an amount
 	exclusive, combinable Opt[bool]
-	addressed             string   // whom it is for, if it is a discount
-	named                 csvAside // or what else that column says
+	addressed             string   // owner's email, for a discount
+	named                 csvAside // other text in that column
 	leastItems            Opt[int64]
 	lasts                 lasting
-	inPhrase              bool // its value or its end is read from several words
+	inPhrase              bool // value or expiration parsed from a phrase
 	asides                []csvAside
-	unseen                bool // as in VoucherCSV
+	unseen                bool
 	cards                 bool
-	text                  []byte // room for its metadata
+	text                  []byte // metadata buffer
 }
 
 type csvMember struct{ key, value string }
 
-// NewVoucherCSV reads the header. The error is a *CSVError, or the input's. It knows the columns of the first
-// release, and those of an export.
+// NewVoucherCSV reads the header, recognizing the columns of the first release and of exports. An
+// error is a *CSVError or comes from the underlying reader.
 func NewVoucherCSV(rows *CSVReader) (*VoucherCSV, error) {
 	header, err := rows.Header()
 	if err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(header, func(name string) bool { return foldName(name) == "campaignterms" }) { // no other file has it
+	// only exports have it
+	if slices.ContainsFunc(header, func(name string) bool { return foldName(name) == "campaignterms" }) {
 		return ReadVouchers(header, rows.rows, ImportReading{ImportHints: ImportHints{Amounts: AmountsMinor}, Decimal: "."}, false)
 	}
 	return newVoucherCSV(header, rows.rows, rows.Line(), nil)
 }
 
-// Zone sets the time zone in which a date without a time is a day; without it, UTC.
+// Zone sets the time zone for bare dates. The default is UTC.
 func (v *VoucherCSV) Zone(zone *time.Location) { v.zone = zone }
 
-// AsFirst reports that each column means what it meant to the first release.
+// AsFirst reports whether every column is mapped as in the first release.
 func (v *VoucherCSV) AsFirst() bool {
 	return !slices.ContainsFunc(v.columns, func(c csvColumn) bool {
 		return c.key != c.header || c.set != nil && !hasWord(vocabulary.FirstColumns, foldName(c.header))
 	})
 }
 
-// Line returns the line on which the row that was read last begins.
+// Line returns the starting line of the last row read.
 func (v *VoucherCSV) Line() int { return v.rows.Line() }
 
-// Read returns the next row. At the end the error is io.EOF; a *CSVError
-// concerns this row alone, and reading goes on after it. While a file is studied, the row is
-// good until the next call; so is one that is bare. Nobody writes to what a row points to: others share it.
+// Read returns the next row, or io.EOF. A *CSVError affects only that row. During analysis, or if
+// Bare is true, the row is valid only until the next call. Values it points to are shared and must
+// not be modified.
 func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	cells, err := v.read()
 	if err != nil {
@@ -243,7 +243,6 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	return nil, v.bad(no)
 }
 
-// understand finds out what the cells of a row say.
 func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdict, no string) {
 	row := &v.row
 	*row = csvRow{out: out, made: &v.made, zone: v.zone, how: v.how, line: v.rows.Line(), unseen: v.unseen, cards: v.cards,
@@ -259,7 +258,8 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if says.gap = v.lacksMoney(row); says.gap == noGap {
 		says.gap = v.fillKind(row)
 	}
-	if bad := cmp.Or(row.settleUsedMoney(), row.settleWithGap(says.gap)); bad != nil && failed == "" { // in any case: what stands in a bad row tells the unit, too
+	// invalid rows also provide evidence of the unit
+	if bad := cmp.Or(row.settleUsedMoney(), row.settleWithGap(says.gap)); bad != nil && failed == "" {
 		failed = bad.Error()
 	}
 	var zero *FieldError
@@ -275,7 +275,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 		return says, failed
 	case len(refused) == 1:
 		return says, refused[0]
-	case refused != nil: // all of them, so that one look at the list is enough
+	case refused != nil: // report all at once
 		return says, refused[0] + ". The same applies to " + listed(refused[1:])
 	}
 	if no = v.settleCode(out); no != "" {
@@ -312,12 +312,12 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	return says, ""
 }
 
-// Bare reports that the row which was read last has a code that isPlainCode, and nothing else. A list
-// of codes may have millions of such rows, and all of them mean the same.
+// Bare reports whether the last row holds only a plain alphanumeric code. A file may have millions
+// of these, all with the same terms.
 func (v *VoucherCSV) Bare() bool { return v.bare }
 
-// fill reads the cells of a row. failed is the first that cannot be read; refused are the columns
-// that say something which is not carried out.
+// fill parses a row's cells. It returns the first error, the unsupported columns and the number of
+// non-empty cells.
 func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused []string, filled int) {
 	for i, cell := range cells {
 		if cell == "" || v.how != nil && cell[0] == ' ' && strings.TrimLeft(cell, " ") == "" {
@@ -329,7 +329,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 			continue
 		}
 		if column.set == nil {
-			if v.how != nil && column.key != column.header { // as an export names metadata
+			if v.how != nil && column.key != column.header { // "metadata." prefix, as in exports
 				cell = FromSheet(cell)
 			}
 			if !v.omits(column) {
@@ -375,7 +375,7 @@ func (v *VoucherCSV) read() (cells []string, err error) {
 	cells, err = v.rows.Read()
 	var bad *csvrows.Error
 	if errors.As(err, &bad) {
-		v.fixes.of(bad.Code, bad.Line) // they name a row, though they cannot mend it
+		v.fixes.of(bad.Code, bad.Line) // mark the row's corrections as matched
 		return nil, &CSVError{Line: bad.Line, Message: bad.Message, Code: bad.Code}
 	}
 	if v.code < len(cells) {

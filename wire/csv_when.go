@@ -11,11 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Days of the week and hours of the day as people write them: Mon-Fri, weekends, 3pm-5pm. A word that is not known refuses the cell.
+// Weekday and hour phrases: Mon-Fri, weekends, 3pm-5pm. Any unknown word rejects the cell.
 
 const daysInWeek = 7
 
-// csvDays reads on which days a code works.
 func csvDays(row *csvRow, cell string) *FieldError {
 	if isPlaceholder(cell) {
 		return nil
@@ -35,7 +34,7 @@ func csvDays(row *csvRow, cell string) *FieldError {
 
 var dayWord = regexp.MustCompile(`(?i:week-ends?)|[\pL\pN]+|[-–]`)
 
-// parseDays returns the days from Sunday on.
+// parseDays returns a set of weekdays, indexed from Sunday.
 func parseDays(cell string) (set [daysInWeek]bool, ok bool) {
 	last, through, works := -1, false, true
 	for _, word := range dayWord.FindAllString(cell, -1) {
@@ -71,8 +70,8 @@ func parseDays(cell string) (set [daysInWeek]bool, ok bool) {
 	return set, ok && !through && slices.Contains(set[:], true)
 }
 
-// weekdayOf reads a name, its beginning, or its number in the API. It is -1 for a word that is none, or may be two: do is
-// Thursday in German and Sunday in Spanish.
+// weekdayOf parses a weekday name, prefix or API number. It returns -1 if unknown or ambiguous:
+// "do" is Thursday in German and Sunday in Spanish.
 func weekdayOf(word string) int {
 	if n, err := strconv.Atoi(word); err == nil && n < daysInWeek {
 		return n
@@ -96,7 +95,7 @@ const clockForm = `([0-9]{1,2})(?:[:.h]([0-9]{2})|h)?\s*(am|pm)?`
 
 var hoursForm = regexp.MustCompile(`^` + clockForm + `\s*(-|–|\pL+)\s*` + clockForm + `$`)
 
-// csvHours reads at which hours a code works, with commas between several.
+// csvHours parses comma-separated time ranges.
 func csvHours(row *csvRow, cell string) *FieldError {
 	if isPlaceholder(cell) {
 		return nil
@@ -129,9 +128,9 @@ const (
 	noHours      = "is not a time range within one day: use 15:00-17:30 or, across midnight, 22:00-24:00, 00:00-02:00"
 )
 
-// minuteOf counts from midnight; -1 for a time that no clock shows.
+// minuteOf returns minutes since midnight, or -1 if invalid.
 func minuteOf(hour, minute, half string) int {
-	h, _ := plainDigits([]byte(hour)) // hoursForm has seen digits, or nothing
+	h, _ := plainDigits([]byte(hour)) // validated by hoursForm
 	m, _ := plainDigits([]byte(cmp.Or(minute, "0")))
 	if m >= 60 || half != "" && h > 12 {
 		return -1

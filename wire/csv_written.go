@@ -6,17 +6,17 @@ import (
 	"strings"
 )
 
-// Numbers with an exponent, and days with signs between their numbers.
+// Scientific notation and CJK date separators.
 
 var daySigns = strings.NewReplacer("年", "-", "月", "-", "日", " ", "년", "-", "월", "-", "일", " ")
 
 var scientific = regexp.MustCompile(`^([0-9]+)(?:[.,]([0-9]+))?[eE]([+-]?)([0-9]{1,2})$`)
 
-// shownPlaces is how many decimals have to be seen of a number that a spreadsheet wrote: then no cent is lost.
+// shownPlaces is the number of decimals a spreadsheet must have written for no cents to be lost.
 const shownPlaces = 2
 
-// parseScientific reads 1.250E+01 and 1.25E1. A spreadsheet writes the first form, with as many digits as it was told
-// to: cut reports that there may have been others. Programs write all that there are.
+// parseScientific parses 1.250E+01 and 1.25E1. Spreadsheets write the first form with limited
+// precision; cut reports that digits may be missing.
 func parseScientific(text string) (d decimal, cut bool) {
 	parts := scientific.FindStringSubmatch(text)
 	if parts == nil {

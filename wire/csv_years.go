@@ -8,23 +8,24 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Years of two digits between points. Most people write 27.01.31 for a day of 2031; in Hungary and East Asia it is one of 2027.
+// Dotted dates with two-digit years. 27.01.31 is usually in 2031, but in Hungary and East Asia it
+// is in 2027.
 
-// yearsSeen is what the dates of a column with points tell of the place of the year.
+// yearsSeen holds the evidence about the year's position in dotted dates.
 type yearsSeen struct {
-	either dateOrder // orders that all of them allow
-	recent dateOrder // and those in which one of them is no end of long ago
-	turned place     // the first that is another day with the year first
-	dot    bool      // a point stands behind one of these, as behind each number in Hungary, and in Croatia
+	either dateOrder // orders valid for every date
+	recent dateOrder // orders that give some plausible date
+	turned place     // first date that differs if the year comes first
+	dot    bool      // one has a trailing dot, as in Hungary and Croatia
 }
 
-// endsFrom is the first year in which a code of a list may have ended. Nobody moves codes that ended ten years before Scrip
-// was there, while 27.01.10 would be one. A clock would read a file in another way when its job goes on.
+// endsFrom is the earliest plausible expiration year, which rules out 2010 for 27.01.10. It is a
+// constant so that a resumed job reads its file the same way.
 const endsFrom = 2016
 
 func (s *datesSeen) noteYears(w *written, at place, end bool) {
 	if w.sign != '.' || w.orders == 0 {
-		return // or a slip of the fingers
+		return // not dotted, or a typo
 	}
 	if !w.turned {
 		s.either &= w.orders
@@ -41,7 +42,7 @@ func (s *datesSeen) noteYears(w *written, at place, end bool) {
 	}
 }
 
-// yearFirst reports a project, or a column, of people who write the year first, also with points.
+// yearFirst reports whether the currency, time zone or header suggests a year-first locale.
 func (u *understanding) yearFirst(column string) bool {
 	const (
 		currencies = " HUF JPY KRW CNY TWD MNT "
@@ -52,10 +53,10 @@ func (u *understanding) yearFirst(column string) bool {
 	})
 }
 
-// settleYears finds the columns whose dates of two digits have the year first.
+// settleYears finds the columns whose two-digit years come first.
 func (u *understanding) settleYears() (unclear []string) {
 	const both = yearMonthDay | dayMonthYear
-	var others dateOrder // of the columns that tell
+	var others dateOrder // from unambiguous columns
 	for _, seen := range u.dates {
 		if seen.either != both {
 			others |= seen.either
@@ -79,7 +80,7 @@ func (u *understanding) settleYears() (unclear []string) {
 			order = yearMonthDay
 		}
 		switch order {
-		case dayMonthYear: // as it was read
+		case dayMonthYear: // the default
 		case yearMonthDay:
 			u.Forms = append(u.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: DatesYMD})
 		default:
@@ -89,7 +90,7 @@ func (u *understanding) settleYears() (unclear []string) {
 	return unclear
 }
 
-// askOrder says with which words a request settles the order.
+// askOrder records a question about the date order and returns its message.
 func (u *understanding) askOrder(s *datesSeen) string {
 	at := s.open
 	if at.line == 0 {

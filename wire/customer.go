@@ -8,10 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Customer is the customer part of a request, and the whole body of a customer
-// create. A customer is found by ID, else by SourceID, else by Email or Phone, and made
-// when there is none; profile fields that are present replace the stored ones. Within a
-// request a text stands for the customer with that source id.
+// Customer is the customer in a request, and the body for creating one. Lookup is by ID, then
+// SourceID, then Email or Phone; a missing customer is created. Profile fields that are present
+// replace stored ones. Within a request, a JSON string is shorthand for the source ID.
 type Customer struct {
 	ID          string  `json:"id,omitempty" max:"255"`
 	SourceID    string  `json:"source_id,omitempty" max:"255" loose:"true"`
@@ -25,8 +24,7 @@ type Customer struct {
 	Metadata    Raw     `json:"metadata,omitempty"`
 }
 
-// Address is a postal address. Its fields stand in the order of their names, as
-// a canonical object has them.
+// Address is a postal address. Its fields are in canonical (alphabetical) order.
 type Address struct {
 	City       string `json:"city,omitempty"`
 	Country    string `json:"country,omitempty"`
@@ -74,7 +72,7 @@ func (c *Customer) decode(r *reader, space *[]byte) *FieldError {
 	return f.err
 }
 
-// anyID reads an id that may be a number. Anything else is the caller's own.
+// anyID reads a string or numeric ID and skips other values.
 func (r *reader) anyID(dst *string) *FieldError {
 	switch r.d.Next() {
 	case jx.String:
@@ -93,8 +91,8 @@ func (r *reader) anyID(dst *string) *FieldError {
 	return nil
 }
 
-// called takes over a customer_id that stands beside the customer: the id of this server, or that of the
-// shop. It reports false where the customer says already who it is.
+// called applies a sibling customer_id as the ID or source ID. It returns false if c is already
+// identified.
 func (c *Customer) called(id string) bool {
 	switch {
 	case id == "" || c.ID != "" || c.SourceID != "" || c.Email != "" || c.Phone != "":
@@ -116,7 +114,7 @@ func (a *Address) decode(r *reader) *FieldError {
 	return f.err
 }
 
-// HasProfile reports whether c says more than who the customer is.
+// HasProfile reports whether c has fields other than ID and SourceID.
 func (c *Customer) HasProfile() bool {
 	return c.Name != "" || c.Description != "" || c.Email != "" || c.Phone != "" || c.Birthdate != "" ||
 		c.Birthday != "" || c.Address != (Address{}) || len(c.Metadata) > 0
@@ -159,10 +157,10 @@ func (c *Customer) DecodeProfile(profile []byte) error {
 	return nil
 }
 
-// CustomerAnswer is a customer as every answer shows it.
+// CustomerAnswer is a customer in a response.
 type CustomerAnswer struct {
 	ID          string   `json:"id"`
-	MergedIDs   []string `json:"merged_ids,omitempty"` // which lead here too; ours
+	MergedIDs   []string `json:"merged_ids,omitempty"` // aliases of ID; Scrip extension
 	SourceID    string   `json:"source_id,omitempty"`
 	Name        string   `json:"name,omitempty"`
 	Description string   `json:"description,omitempty"`
@@ -170,38 +168,38 @@ type CustomerAnswer struct {
 	Phone       string   `json:"phone,omitempty"`
 	Birthdate   string   `json:"birthdate,omitempty"`
 	Birthday    string   `json:"birthday,omitempty"`
-	Address     *Address `json:"address"` // never nil: shops read its fields without a look at it
+	Address     *Address `json:"address"` // never nil, since clients do not check
 	Metadata    Raw      `json:"metadata"`
-	// Summary is left out of the answer to a change while it is not known, right after a start.
+	// Summary is omitted from write responses until it is available after startup.
 	Summary CustomerSummary `json:"summary,omitzero"`
 	Loyalty CustomerLoyalty `json:"loyalty"`
 	// Referrals, Assets and SystemMetadata are required by clients, and empty.
 	Referrals      CustomerReferrals `json:"referrals"`
 	Assets         CustomerAssets    `json:"assets"`
 	SystemMetadata struct{}          `json:"system_metadata"`
-	// Deleted is ours: a retry is answered with the first outcome, and the customer was
-	// deleted since.
+	// Deleted is set in a replayed response if the customer has since been deleted. Scrip
+	// extension.
 	Deleted   bool   `json:"deleted,omitempty"`
 	CreatedAt Time   `json:"created_at"`
 	UpdatedAt Time   `json:"updated_at,omitzero"`
 	Object    string `json:"object"` // customer
 }
 
-// CustomerSummary counts what a customer did.
+// CustomerSummary aggregates a customer's activity.
 type CustomerSummary struct {
-	// Unknown says that this was not counted yet; then the summary is not in the JSON.
+	// Unknown reports that the summary is not yet computed, which omits it from JSON.
 	Unknown bool `json:"-"`
-	// AsOf is ours: the instant up to which everything is counted.
+	// AsOf is the time up to which the counts are complete. Scrip extension.
 	AsOf        Time                `json:"as_of,omitzero"`
 	Redemptions CustomerRedemptions `json:"redemptions"`
 	Orders      CustomerOrders      `json:"orders"`
 }
 
-// IsZero reports a summary that says nothing.
+// IsZero reports whether the summary is unknown.
 func (s CustomerSummary) IsZero() bool { return s.Unknown }
 
-// CustomerRedemptions counts a customer's redemptions. Refusals leave no record
-// of their own, so the failed ones are 0.
+// CustomerRedemptions counts a customer's redemptions. Declines leave no record, so failure counts
+// are 0.
 type CustomerRedemptions struct {
 	TotalRedeemed          int64               `json:"total_redeemed"`
 	TotalFailed            int64               `json:"total_failed"`
@@ -219,14 +217,13 @@ type CustomerLoyaltyCard struct {
 	PointsToGo     int64 `json:"points_to_go"`
 }
 
-// CustomerReferrals are the campaigns in which somebody referred the customer.
+// CustomerReferrals lists the campaigns in which the customer was referred.
 type CustomerReferrals struct {
 	Total     int64      `json:"total"`
 	Campaigns []struct{} `json:"campaigns"`
 }
 
-// CustomerAssets has the address of a page for the customer. There is none, so it is empty;
-// shops link to it without a look.
+// CustomerAssets is always empty. It exists because clients read it without checking.
 type CustomerAssets struct {
 	CockpitURL string `json:"cockpit_url"`
 }
@@ -235,7 +232,7 @@ type CustomerAssets struct {
 type CustomerGift struct {
 	RedeemedAmount int64 `json:"redeemed_amount"`
 	AmountToGo     int64 `json:"amount_to_go"`
-	// Others are ours: what cards in other currencies paid.
+	// Others holds spend in other currencies. Scrip extension.
 	Others *[]CurrencyAmount `json:"other_currencies,omitempty"`
 }
 
@@ -245,48 +242,46 @@ type CurrencyAmount struct {
 	RedeemedAmount int64  `json:"redeemed_amount"`
 }
 
-// EarlierOrders is the body of PUT /v1/customers/{customerId}/earlier-orders: what a customer
-// ordered before the shop moved here.
+// EarlierOrders is the body of PUT /v1/customers/{customerId}/earlier-orders: order totals from
+// before the migration to Scrip.
 type EarlierOrders struct {
 	Count  int64 `json:"count"`
-	Amount int64 `json:"amount,omitempty"` // of all together, in minor units
-	// Currency is the project's. Another one is refused.
+	Amount int64 `json:"amount,omitempty"` // total in minor units
+	// Currency must be the project's currency.
 	Currency string `json:"currency,omitempty" check:"currency"`
 }
 
-// CustomerOrders sums the orders on which a customer redeemed something: each once, however
-// many codes it had, and for as long as not everything was given back. Amounts are of those in the project's
-// currency, and so is the average.
+// CustomerOrders aggregates a customer's orders with redemptions. Each counts once, until fully
+// rolled back. Amounts and the average cover only the project's currency.
 type CustomerOrders struct {
 	TotalAmount     int64 `json:"total_amount"`
 	TotalCount      int64 `json:"total_count"`
 	AverageAmount   int64 `json:"average_amount"`
 	LastOrderAmount int64 `json:"last_order_amount"`
 	LastOrderDate   Time  `json:"last_order_date,omitzero"`
-	// Others is ours: how many of TotalCount are in other currencies.
+	// Others is the part of TotalCount in other currencies. Scrip extension.
 	Others int64 `json:"other_currencies_count,omitempty"`
 }
 
-// CustomerLoyalty has the points that are left on all loyalty cards of a customer.
+// CustomerLoyalty holds the balance of all of a customer's loyalty cards.
 type CustomerLoyalty struct {
 	Points            int64 `json:"points"`
 	ReferredCustomers int64 `json:"referred_customers"` // required by clients, and 0
-	// Programs has the points by the names of her programs. It is a pointer because programs compare this type,
-	// which Go does not do with maps.
+	// Programs maps program names to points. The pointer keeps the type comparable.
 	Programs *map[string]ProgramPoints `json:"campaigns"`
 	// Deprecated: use Programs.
 	Campaigns struct{} `json:"-"`
 }
 
-// ProgramPoints is where a customer stands in a loyalty program.
+// ProgramPoints is a customer's balance and tier in a loyalty program.
 type ProgramPoints struct {
 	Points      int64  `json:"points"`
 	LoyaltyTier string `json:"loyalty_tier,omitempty"` // id
 }
 
-// CustomerMerge is the body of POST /v1/customers/{id}/merge. Ours.
+// CustomerMerge is the body of POST /v1/customers/{id}/merge. Scrip extension.
 type CustomerMerge struct {
-	From string `json:"from" max:"255"` // id or source id of who is merged into the other
+	From string `json:"from" max:"255"` // ID or source ID of the customer to absorb
 }
 
 // CustomerUpdate is the body of PUT /v1/customers/{id}. null clears a field.
@@ -303,7 +298,7 @@ type CustomerUpdate struct {
 	Metadata    Opt[Raw]     `json:"metadata,omitzero" null:"keep"`
 }
 
-// PermanentDeletion is the answer of POST /v1/customers/{customerId}/permanent-deletion.
+// PermanentDeletion is the response to POST /v1/customers/{customerId}/permanent-deletion.
 type PermanentDeletion struct {
 	ID              string      `json:"id"`
 	CreatedAt       Time        `json:"created_at"`
@@ -311,10 +306,10 @@ type PermanentDeletion struct {
 	RelatedObject   string      `json:"related_object"`    // customer
 	Status          string      `json:"status"`            // DONE
 	Data            DeletedData `json:"data_json"`
-	Object          string      `json:"object"` // pernament_deletion, as clients know it
+	Object          string      `json:"object"` // pernament_deletion (sic), as clients expect
 }
 
-// DeletedData counts what was deleted. Orders and events stay, with an id that means nobody.
+// DeletedData counts deleted records. Orders and events remain, under an anonymous ID.
 type DeletedData struct {
 	Events         int64 `json:"events"`
 	CustomerEvents int64 `json:"customer_events"`

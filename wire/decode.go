@@ -9,28 +9,26 @@ import (
 	"github.com/go-faster/jx"
 )
 
-// Decode reads the body of a colder request into a struct of this package, by
-// the rules of the written-out decoders: exact integers, paths in errors, null
-// as absent, nothing twice. Struct tags add to them:
+// Decode decodes a request body into a struct of this package, with the same rules as the
+// handwritten decoders: exact integers, field paths in errors, null as absent and no duplicate
+// keys. Struct tags add constraints:
 //
-//	max:"255"          the longest string in bytes (default TextBytesMax)
-//	most:"20000"       the longest list (default listMax)
-//	enum:"A,B"         the values of a string
-//	later:"C"          values of Voucherify's that are refused with not_supported
-//	check:"currency"   three capital letters
-//	signed:"true"      a number that may be negative
-//	loose:"true"       a text that may be a whole number, or a number that may be in quotes
-//	day:"whole"        a Time that may be a whole day
-//	null:"keep"        an Opt that tells null from absent, or a list or a pointer that is then empty and not nil
-//	copied:"true"      a time that only a copy of an object has: whatever else stands there
-//	                   is passed over, as unknown fields are
+//	max:"255"         maximum string bytes (default TextBytesMax)
+//	most:"20000"      maximum list length (default listMax)
+//	enum:"A,B"        allowed values
+//	later:"C"         Voucherify values rejected with not_supported
+//	check:"currency"  three capital letters
+//	signed:"true"     allow negative numbers
+//	loose:"true"      accept an integer for a string, or a quoted number
+//	day:"whole"       accept a date for a Time
+//	null:"keep"       null is distinct in an Opt, and makes a list or pointer empty, not nil
+//	copied:"true"     a time echoed from a response; other values are ignored
 //
-// It works by reflection and forgets the plans of types when it returns; the
-// hot requests have decoders of their own. The error is a *FieldError. Strings
-// may alias the body.
+// Decode uses reflection and caches nothing between calls; hot requests have their own decoders. An
+// error is a *FieldError. Strings may alias body.
 func Decode[T any](body []byte, into *T) error { return decodeBy(nil, body, into) }
 
-// decodeBy is Decode for a body that comes so often that its plans are made before.
+// decodeBy is like Decode with precomputed plans.
 func decodeBy[T any](usual map[reflect.Type]*plan, body []byte, into *T) error {
 	g := generic{usual: usual}
 	if err := g.r.start(body); err != nil {
@@ -43,16 +41,14 @@ func decodeBy[T any](usual map[reflect.Type]*plan, body []byte, into *T) error {
 	return nil
 }
 
-// DecodeEach reads a body that is a list, and hands out its elements one by
-// one, each either decoded or with what is wrong with it. The error is a
-// *FieldError and concerns the list as a whole; it comes before the first
-// element is handed out. item is valid until yield returns; yield returns false
-// to stop.
+// DecodeEach decodes a JSON array and calls yield with each element or its error, until yield
+// returns false. item is valid only during the call. A returned error is a *FieldError for the
+// whole array and precedes any call to yield.
 func DecodeEach[T any](body []byte, yield func(index int, item *T, invalid *FieldError) bool) error {
 	return decodeEach(body, func(index int, _ []byte, item *T, invalid *FieldError) bool { return yield(index, item, invalid) })
 }
 
-// decodeEach hands out the text of each element, too.
+// decodeEach also passes each element's raw JSON.
 func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, invalid *FieldError) bool) error {
 	var check reader
 	if err := check.start(body); err != nil {
@@ -92,8 +88,7 @@ func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, 
 	return nil
 }
 
-// generic decodes by reflection. plans lasts for one body, which may have many
-// elements of one type. Those in usual are there already, and are never changed.
+// generic decodes by reflection. It caches plans for one body; the shared plans are read-only.
 type generic struct {
 	r            reader
 	space        []byte
@@ -103,8 +98,7 @@ type generic struct {
 // optional is *Opt[T] for any T.
 type optional interface{ slot(null bool) any }
 
-// value reads what stands next into v. Null has been handled before, except for
-// an Opt that keeps it.
+// value decodes the next value into v. The caller handles null, except for null:"keep" fields.
 func (g *generic) value(v reflect.Value, how rules) *FieldError {
 	switch into := v.Addr().Interface().(type) {
 	case *Raw:
@@ -114,7 +108,7 @@ func (g *generic) value(v reflect.Value, how rules) *FieldError {
 			return g.r.day(into)
 		}
 		return g.r.time(into)
-	case *Order: // its amounts are understood together
+	case *Order: // its amounts are interpreted together
 		return into.decode(&g.r, &g.space)
 	case *Percent:
 		return g.number((*int64)(into), 2, how)
@@ -250,14 +244,13 @@ func (g *generic) object(v reflect.Value) *FieldError {
 	return f.err
 }
 
-// plan is what Decode knows of one struct type: its own fields first, then the
-// names that the table of unbuilt fields has for it.
+// plan describes a struct type: its own fields, followed by its unsupported field names.
 type plan struct {
 	of       string // the name of the type
 	names    fieldNames
 	keepNull uint64
 	fields   []planField
-	judge    func(name string, value []byte) *FieldError // as in fields
+	judge    func(name string, value []byte) *FieldError // see fields.judge
 }
 
 type planField struct {

@@ -24,15 +24,15 @@ type EarningRule struct {
 	Active           bool          `json:"active"`
 	StartDate        Time          `json:"start_date,omitzero"`
 	ExpirationDate   Time          `json:"expiration_date,omitzero"`
-	// PendingPoints say for how long the points of an order are pending; absent: they come at once.
+	// PendingPoints delays an order's points. If absent, they are credited immediately.
 	PendingPoints *PendingPeriod `json:"pending_points,omitempty"`
-	// ExpirationRules say when the points of this rule end; absent: as the program says.
+	// ExpirationRules overrides the program's point expiration.
 	ExpirationRules *PointsExpiration `json:"expiration_rules,omitempty"`
-	// TierMapping is ours: in the list of a tier, what that makes of the points.
+	// TierMapping is the tier's effect on the points, when listed for a tier. Scrip extension.
 	TierMapping *TierMapping `json:"tier_mapping,omitempty"`
 	Schedule
 	Metadata     Raw    `json:"metadata"`
-	AutomationID string `json:"automation_id"` // the id once more: strict clients require it
+	AutomationID string `json:"automation_id"` // same as ID; required by strict clients
 	CreatedAt    Time   `json:"created_at"`
 	UpdatedAt    Time   `json:"updated_at,omitzero"`
 	Object       string `json:"object"` // earning_rule
@@ -40,20 +40,20 @@ type EarningRule struct {
 	Notices []string `json:"notices,omitempty"`
 }
 
-// EarningSource says to which program a rule belongs, and what customers read of it.
+// EarningSource holds a rule's program and customer-facing banner.
 type EarningSource struct {
 	Banner     string `json:"banner,omitempty"`
 	ObjectID   string `json:"object_id"`
 	ObjectType string `json:"object_type"` // campaign
 }
 
-// EarnedPoints says how many points an order earns.
+// EarnedPoints defines how many points an order earns.
 type EarnedPoints struct {
 	Type string `json:"type,omitempty" enum:"FIXED,PROPORTIONAL"`
-	// Points are those of FIXED.
+	// Points applies to FIXED.
 	Points Opt[int64] `json:"points,omitzero" loose:"true"`
-	// CalculationType says of what PROPORTIONAL points are a share, and which of the fields below
-	// has the rate.
+	// CalculationType selects the basis of PROPORTIONAL points and the field below that holds the
+	// rate.
 	CalculationType string         `json:"calculation_type,omitempty" enum:"ORDER_AMOUNT,ORDER_TOTAL_AMOUNT,ORDER_METADATA,ORDER_ITEMS_QUANTITY,ORDER_ITEMS_AMOUNT,ORDER_ITEMS_SUBTOTAL_AMOUNT,CUSTOM_EVENT_METADATA" later:"CUSTOMER_METADATA"`
 	Order           *EarnedByOrder `json:"order,omitempty"`
 	OrderItems      *EarnedByItems `json:"order_items,omitempty"`
@@ -81,13 +81,13 @@ type EarnedByItems struct {
 	SubtotalAmount *EarningRate `json:"subtotal_amount,omitempty"`
 }
 
-// EarningRate is Points for each full Every: for every 100 of an amount, one point.
+// EarningRate awards Points for each full multiple of Every.
 type EarningRate struct {
 	Every  Opt[int64] `json:"every,omitzero" loose:"true"`
 	Points Opt[int64] `json:"points,omitzero" loose:"true"`
-	// Property is the member of the order's metadata that is counted.
+	// Property is the order metadata key to count.
 	Property string `json:"property,omitempty" max:"255"`
-	// Object and ID name the products of lines, or ApplicableTo does for several.
+	// Object and ID select one target; ApplicableTo selects several.
 	Object       string          `json:"object,omitempty" enum:"products_collection,product,sku"`
 	ID           string          `json:"id,omitempty" max:"255"`
 	ApplicableTo []EarningTarget `json:"applicable_to,omitempty"`
@@ -138,7 +138,7 @@ type EarningRuleUpdate struct {
 	IgnoredLimit string `json:"-"`
 }
 
-// PendingPeriod says for how many days points are pending.
+// PendingPeriod is the number of days that points stay pending.
 type PendingPeriod struct {
 	PeriodType  string     `json:"period_type,omitempty" enum:"DAY"`
 	PeriodValue Opt[int64] `json:"period_value,omitzero"`
@@ -152,18 +152,19 @@ func (p *PendingPeriod) Days() int64 {
 	return p.PeriodValue.Value
 }
 
-// PointsEstimateRequest is the body of POST /v1/loyalties/{id}/qualifications. An order that has only its id or source
-// id is the one that is kept.
+// PointsEstimateRequest is the body of POST /v1/loyalties/{id}/qualifications. An order with only
+// an ID or source ID refers to the stored order.
 type PointsEstimateRequest struct {
 	Customer *Customer `json:"customer,omitempty"`
 	Order    *Order    `json:"order,omitempty"`
 }
 
-// PointsEstimate is its answer: what the order would earn if it were paid now.
+// PointsEstimate holds the points an order would earn if paid now.
 type PointsEstimate struct {
 	Campaign EstimatedProgram `json:"campaign"`
 	Points   int64            `json:"points_estimation"`
-	// Member is ours: the customer has a card. Without one she earns only where the program has auto_join.
+	// Member reports whether the customer has a card. Non-members earn only with auto_join. Scrip
+	// extension.
 	Member bool `json:"member"`
 }
 

@@ -7,54 +7,51 @@ import (
 
 // The values of Error.Outcome (P5).
 const (
-	// NotDone: nothing happened and nothing will.
+	// NotDone means the operation did not and will not take effect.
 	NotDone = "not_done"
-	// Unknown: it may have happened. Ask again with the same idempotency key.
+	// Unknown means the operation may have taken effect. Retry with the same idempotency key.
 	Unknown = "unknown"
 )
 
-// Error is the body of every answer that is not a success, and the error inside
-// a validation that says valid: false. It is an error for the client as well.
+// Error is the body of every error response, and the error in a failed validation. It implements
+// error.
 type Error struct {
 	// Code is the HTTP status.
 	Code int `json:"code"`
 	// Key is one of the Key constants; programs branch on it.
 	Key string `json:"key"`
-	// Message is a sentence for people; it may change between versions.
+	// Message is human-readable and may change between versions.
 	Message string `json:"message"`
-	// Details adds what is particular to this case.
+	// Details describes this occurrence.
 	Details string `json:"details,omitempty"`
-	// RequestID is the X-Request-Id of the answer.
+	// RequestID is the response's X-Request-Id.
 	RequestID string `json:"request_id,omitempty"`
-	// ResourceID and ResourceType name what the error is about.
+	// ResourceID and ResourceType identify the affected resource.
 	ResourceID   string `json:"resource_id,omitempty"`
 	ResourceType string `json:"resource_type,omitempty"`
 	// Outcome is NotDone or Unknown.
 	Outcome string `json:"outcome"`
 	// Field is the path of the offending field in the request.
 	Field string `json:"field,omitempty"`
-	// LimitScope, LimitPeriod and LimitMeasure say which limit is reached, in the
-	// words of CampaignLimit. Without a period it is one for all time, and without a
-	// measure one of uses.
+	// LimitScope, LimitPeriod and LimitMeasure identify the CampaignLimit that was reached. An
+	// empty period means lifetime, and an empty measure means uses.
 	LimitScope   string `json:"limit_scope,omitempty"`
 	LimitPeriod  string `json:"limit_period,omitempty"`
 	LimitMeasure string `json:"limit_measure,omitempty"`
-	// ValidationRuleID names the validation rule that refused, and RuleKey the rule within it.
+	// ValidationRuleID and RuleKey identify the failed validation rule and its condition.
 	ValidationRuleID string `json:"validation_rule_id,omitempty"`
 	RuleKey          string `json:"rule_key,omitempty"`
-	// RetryAfter is the header Retry-After in seconds, where the server knows how long the
-	// refusal lasts; 0 leaves it to the server's usual one.
+	// RetryAfter is the Retry-After header in seconds. 0 selects the server's default.
 	RetryAfter int64 `json:"-"`
-	// ShopperMessage says to a shopper why her code is refused, in a language of Accept-Language. A request without that
-	// header gets none.
+	// ShopperMessage explains a decline to the shopper. It is set only if the request has
+	// Accept-Language.
 	ShopperMessage string `json:"shopper_message,omitempty"`
-	// Lacks is what the request would need for the code, where that can be said.
+	// Lacks describes the unmet requirements, if known.
 	Lacks *Lacks `json:"lacks,omitempty"`
 }
 
-// NewError returns the Error of a key with its status, message and outcome from
-// the table. A key outside the table becomes internal_error, never a lie about
-// the effect.
+// NewError returns an Error with the key's status, message and outcome. An unknown key becomes
+// internal_error, so the outcome is never misreported.
 func NewError(key, details string) Error {
 	info, ok := Lookup(key)
 	if !ok {
@@ -66,8 +63,7 @@ func NewError(key, details string) Error {
 	}
 }
 
-// NotServed is the error of a path that this version does not serve: the one
-// use of not_supported that answers 404.
+// NotServed returns the error for an unsupported path, the only not_supported with status 404.
 //
 // Deprecated: use NewError with KeyNotSupported.
 func NotServed(path string) Error {
@@ -76,7 +72,7 @@ func NotServed(path string) Error {
 	return e
 }
 
-// Error makes *Error an error: key, message, details and the offending field.
+// Error formats the key, message, details and field.
 func (e *Error) Error() string {
 	var b strings.Builder
 	b.WriteString(e.Key)
@@ -91,18 +87,17 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// FieldError says what is wrong with a request and where. It means that nothing
-// was done: a request is decoded before anything else happens to it.
+// FieldError describes an invalid request field. The request had no effect, since decoding comes
+// first.
 type FieldError struct {
 	// Field is a path such as "order.items[3].quantity"; "" is the body itself.
 	Field string
-	// Key is the error key to answer with.
+	// Key is the error key for the response.
 	Key string
 	// Message completes "<field> …".
 	Message string
 
-	// syntax marks an error of JSON itself, whose position is found out later,
-	// off the path that well-formed bodies take.
+	// syntax marks malformed JSON. The position is computed later, off the fast path.
 	syntax bool
 }
 
@@ -123,15 +118,15 @@ func isMoneyField(path string) bool {
 	return strings.Contains(name, "amount") || name == "price" || name == "credits" || strings.HasSuffix(path, "gift.balance")
 }
 
-// Wire returns the body to answer with.
+// Wire returns the response body for e.
 func (e *FieldError) Wire() Error {
 	body := NewError(e.Key, e.Error())
 	body.Field = e.Field
 	return body
 }
 
-// AfterField puts the name of a field in front of details that go on from it, as "must be a
-// number" does: many clients show details alone. Whole sentences begin with a capital.
+// AfterField prefixes a fragment such as "must be a number" with its field, since many clients show
+// only the details. Capitalized sentences are unchanged.
 func AfterField(field, details string) string {
 	if field == "" || details == "" || details[0] < 'a' || details[0] > 'z' || strings.HasPrefix(details, field+" ") {
 		return details
@@ -143,8 +138,8 @@ func fieldErr(key, field, format string, args ...any) *FieldError {
 	return &FieldError{Field: field, Key: key, Message: fmt.Sprintf(format, args...)}
 }
 
-// under puts a field in front of the path of an error that came from inside it.
-// Paths are built on the way out, so that a good body pays nothing for them.
+// under prepends field to the error's path. Paths are built while unwinding, so valid bodies pay
+// nothing.
 func under(field string, err *FieldError) *FieldError {
 	switch {
 	case err == nil:

@@ -2,7 +2,8 @@ package wire
 
 // Values of the parameter category of a customer's activity.
 const (
-	ActivityAction = "ACTION" // what she did: orders, redemptions, rollbacks, returns and custom events
+	// the customer's orders, redemptions, rollbacks, returns and custom events
+	ActivityAction = "ACTION"
 	ActivityEffect = "EFFECT" // all the rest
 )
 
@@ -47,7 +48,7 @@ const (
 	EventCanceledCardRefunded = "gift_card.refunded_after_cancel"
 	EventRewardOwed           = "referral.reward_owed"
 
-	// EventOfAutomation begins the types of what happens by itself.
+	// EventOfAutomation is the prefix of automation event types.
 	EventOfAutomation = "automation."
 	EventBirthday     = EventOfAutomation + AutomationBirthday
 	EventAfterOrder   = EventOfAutomation + AutomationAfterOrder
@@ -58,7 +59,7 @@ const (
 	EventBudget       = EventOfAutomation + AutomationBudget
 )
 
-// EventTypes are all that a webhook or a queue can be for.
+// EventTypes returns all event types that a webhook or queue can subscribe to.
 func EventTypes() []string {
 	return []string{
 		EventRedemptionSucceeded, EventRollbackSucceeded, EventGoodsReturned,
@@ -73,11 +74,10 @@ func EventTypes() []string {
 	}
 }
 
-// Event is one change, in the envelope of webhooks. GET /v1/events lists them;
-// GET /v1/events/stream sends them as they happen, with Cursor as the id of each
-// server-sent event. Order is promised per code. Several codes on one order make one
-// event for the order, which names no voucher, and one for each code. So does a return of
-// goods: one for the order, and one for each code that gave something back.
+// Event is one change, in the webhook envelope. GET /v1/events lists events, and GET
+// /v1/events/stream sends them live with Cursor as the SSE ID. Ordering is guaranteed per code. A
+// stacked redemption or a return emits one event for the order, without a voucher, and one for each
+// affected code.
 type Event struct {
 	ID        string `json:"id"`
 	Object    string `json:"object"` // event
@@ -120,7 +120,7 @@ type Actor struct {
 	DisplayName string `json:"display_name,omitempty"`
 }
 
-// Others who may have made a change, beside those of the audit log.
+// Actor types in addition to those of the audit log.
 const (
 	ActorCustomer = "customer" // in the customer portal
 	ActorProgram  = "program"  // the Go program that embeds the engine

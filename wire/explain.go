@@ -1,28 +1,27 @@
 package wire
 
-// ExplainResponse shows the decision with every check that led to it, in the
-// order in which refusals take precedence (P6). Nothing is changed.
+// ExplainResponse holds a decision and every check behind it, in order of decline precedence (P6).
+// Explaining changes no state.
 type ExplainResponse struct {
 	Object string `json:"object"` // explanation
 	Valid  bool   `json:"valid"`
 	Code   string `json:"code"`
-	// Key is the first refusal that applies, the one a redemption would get.
+	// Key is the decline reason that a redemption would return.
 	Key         string           `json:"key,omitempty"`
 	Now         Time             `json:"now"`
 	Checks      []ExplainCheck   `json:"checks"`
 	Order       *OrderCalculated `json:"order,omitempty"`
 	Gift        *GiftOffer       `json:"gift,omitempty"`
 	LoyaltyCard *LoyaltyCard     `json:"loyalty_card,omitempty"`
-	// Redeemables has the checks on each of several codes, in the order in which they
-	// are applied. Then Code is the one that Key is about, and Checks is empty.
+	// Redeemables holds the checks for each code of a stack, in application order. Code then
+	// identifies the subject of Key, and Checks is empty.
 	Redeemables []ExplainedRedeemable `json:"redeemables,omitempty"`
-	// Lacks and Terms are those of one code alone.
+	// Lacks and Terms are set only for a single code.
 	Lacks *Lacks `json:"lacks,omitempty"`
 	Terms *Terms `json:"terms,omitempty"`
 }
 
-// ExplainedRedeemable is one of several codes. Key may be one of the Skip keys: then
-// there was nothing to check.
+// ExplainedRedeemable explains one code of a stack. If Key is a Skip key, there are no checks.
 type ExplainedRedeemable struct {
 	Code        string         `json:"code"`
 	Valid       bool           `json:"valid"`
@@ -32,24 +31,24 @@ type ExplainedRedeemable struct {
 	LoyaltyCard *LoyaltyCard   `json:"loyalty_card,omitempty"`
 	Lacks       *Lacks         `json:"lacks,omitempty"`
 	Terms       *Terms         `json:"terms,omitempty"`
-	// Amount is what the code takes off the order, or pays of it.
+	// Amount is the code's discount or payment.
 	Amount int64 `json:"amount,omitempty"`
 }
 
-// ExplainCheck is one condition. Checks after the first that failed are still
-// evaluated where they can be; Passed is absent where they cannot.
+// ExplainCheck is one condition. Evaluation continues after a failure; Passed is absent if the
+// check cannot be evaluated.
 type ExplainCheck struct {
 	Name   string    `json:"name"`
 	Key    string    `json:"key"`
 	Passed Opt[bool] `json:"passed,omitzero"`
 	Actual string    `json:"actual,omitempty"`
 	Wanted string    `json:"wanted,omitempty"`
-	// Unit says what the two numbers are, for programs that have words of their own: milliseconds
-	// since 1970, uses, minor units or points. A number that is absent is no bound.
+	// Unit is the unit of both numbers: Unix milliseconds, uses, minor units or points. An absent
+	// number means no limit.
 	Unit         string     `json:"unit,omitempty"`
 	ActualNumber Opt[int64] `json:"actual_number,omitzero"`
 	WantedNumber Opt[int64] `json:"wanted_number,omitzero"`
-	// Need is what a condition of a validation rule asks.
+	// Need is the requirement of a validation rule condition.
 	Need *Need `json:"need,omitempty"`
 }
 

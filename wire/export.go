@@ -21,31 +21,32 @@ const (
 type ExportCreate struct {
 	ExportedObject string           `json:"exported_object,omitempty" enum:"voucher,redemption,customer,voucher_transactions,publication,order,product,sku,points_expiration"`
 	Parameters     ExportParameters `json:"parameters,omitzero"`
-	// Format is ours: csv, or jsonl for one JSON object a line.
+	// Format is csv or jsonl (JSON Lines). Scrip extension.
 	Format string `json:"format,omitempty" enum:"csv,jsonl"`
-	// Amounts is ours: in CSV, major writes 12.50 for what is 1250 else.
+	// Amounts set to major writes 12.50 instead of 1250 in CSV. Scrip extension.
 	Amounts string `json:"amounts,omitempty" enum:"minor,major"`
-	// FreeCodes is ours: of the codes of a campaign only those that nobody has, and that no file keeps. With KeepCodes they are
-	// not handed out any more; Purpose says what for. KeptID names a file whose codes are kept, to make it again.
+	// FreeCodes exports only a campaign's unassigned, unreserved codes. KeepCodes reserves them
+	// from publication, for the given Purpose. KeptID regenerates an earlier reserved file. Scrip
+	// extension.
 	FreeCodes bool   `json:"free_codes,omitempty"`
 	KeepCodes bool   `json:"keep_codes,omitempty"`
 	Purpose   string `json:"purpose,omitempty" max:"500"`
 	KeptID    string `json:"kept_id,omitempty" max:"255"`
-	// SingleUse is ours: discount codes that work more than once stay out.
+	// SingleUse excludes multi-use discount codes. Scrip extension.
 	SingleUse bool `json:"single_use_only,omitempty"`
 }
 
-// ExportParameters say what is in the file.
+// ExportParameters selects the contents of an export.
 type ExportParameters struct {
 	Order string `json:"order,omitempty" max:"255"`
-	// Fields are the columns; none means the few that identify an object.
+	// Fields lists the columns. It defaults to the identifying ones.
 	Fields  []string `json:"fields,omitempty" max:"255"`
 	Filters Raw      `json:"filters,omitempty"`
 	// CampaignID narrows vouchers and transactions to a campaign, by name or id.
 	CampaignID string `json:"campaign_id,omitempty" max:"255"`
 }
 
-// Export is a file that was asked for.
+// Export is a requested export file.
 type Export struct {
 	ID             string           `json:"id"`
 	Object         string           `json:"object"` // export
@@ -54,27 +55,28 @@ type Export struct {
 	Channel        string           `json:"channel"`
 	ExportedObject string           `json:"exported_object"`
 	Parameters     ExportParameters `json:"parameters"`
-	// Result is null until the file is there.
+	// Result is null until the file is ready.
 	Result *ExportResult `json:"result"`
 	UserID Nullable      `json:"user_id"`
-	// The rest is ours. Rows is how many objects are in the file, or so far.
+	// The remaining fields are Scrip extensions. Rows counts the objects written so far.
 	Format string `json:"format"`
 	Rows   int64  `json:"rows"`
-	// Reason says why the status is ERROR.
+	// Reason explains an ERROR status.
 	Reason string `json:"reason,omitempty"`
-	// KeptID names the file among those for which its campaign keeps codes.
+	// KeptID identifies the file's code reservation in its campaign.
 	KeptID string `json:"kept_id,omitempty"`
-	// Kept says that it still does.
+	// Kept reports whether the codes are still reserved.
 	Kept bool `json:"kept,omitempty"`
-	// Campaign is the name of the one that the file is of, while it is there. Purpose is what the file was made for.
+	// Campaign names the exported campaign, if it still exists. Purpose is the reason for the
+	// export.
 	Campaign string `json:"campaign,omitempty"`
 	Purpose  string `json:"purpose,omitempty"`
 }
 
-// ExportResult is where the file is.
+// ExportResult locates an export file.
 type ExportResult struct {
-	// URL works for an hour without a key, and with one as long as the file is there.
+	// URL is valid for an hour without an API key, and for the file's lifetime with one.
 	URL string `json:"url"`
-	// Bytes is the size of the file. Ours.
+	// Bytes is the size of the file. Scrip extension.
 	Bytes int64 `json:"bytes"`
 }

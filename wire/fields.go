@@ -11,8 +11,8 @@ import (
 // are what a decoder switches on.
 type fieldNames []string
 
-// index returns the position of a name, or -1 for a field nobody knows. The
-// lists are short, and Go compares lengths before bytes.
+// index returns the index of key, or -1. A linear scan is fast: lists are short and lengths are
+// compared first.
 func (f fieldNames) index(key []byte) int {
 	for i := range f {
 		if string(key) == f[i] {
@@ -22,10 +22,8 @@ func (f fieldNames) index(key []byte) int {
 	return -1
 }
 
-// fields walks the known fields of one object. Unknown fields are skipped (W4) but for
-// near misses (unknown_fields.go),
-// nulls as well unless keepNull names the field (W3), and a field that occurs
-// twice ends the walk (W5).
+// fields iterates over an object's known fields. It skips unknown fields (W4) other than near
+// misses (unknown_fields.go), skips nulls not in keepNull (W3), and fails on duplicates (W5).
 type fields struct {
 	r        *reader
 	it       iterator
@@ -35,17 +33,17 @@ type fields struct {
 	index    int // of the current field
 	err      *FieldError
 
-	strict   bool // a near miss is refused beside the right field, too
+	strict   bool // reject a near miss even if the intended field is present
 	loose    bool // near misses are ignored
 	null     uint64
-	beside   uint64 // fields beside which another name does no harm
-	object   string // its type, where otherNames has it
-	copied   bool   // the object was read, and is sent back
+	beside   uint64 // fields whose presence makes an alias harmless
+	object   string // type name, for otherNames
+	copied   bool   // the object is an echoed response
 	misspelt []misspelling
-	judge    func(name string, value []byte) *FieldError // of a field that nobody knows; nil: ignored
+	judge    func(name string, value []byte) *FieldError // checks an unknown field; nil ignores it
 }
 
-// object begins the walk. Another value is refused.
+// object starts iterating over an object and rejects other values.
 func (r *reader) object(names fieldNames) fields {
 	f := fields{r: r, names: names}
 	if got := r.d.Next(); got != jx.Object {
@@ -56,8 +54,8 @@ func (r *reader) object(names fieldNames) fields {
 	return f
 }
 
-// next moves to the next known field; f.index says which. The caller must
-// consume its value and give the outcome to done.
+// next advances to the next known field and sets f.index. The caller must consume the value and
+// pass the result to done.
 func (f *fields) next() bool {
 	if f.err != nil {
 		return false
@@ -101,8 +99,7 @@ func (f *fields) done(err *FieldError) {
 	}
 }
 
-// wrongType reports a value of another JSON type than the field has. A byte
-// that begins no value at all is a syntax error.
+// wrongType returns a type mismatch error, or a syntax error if no value starts here.
 func (r *reader) wrongType(want string, got jx.Type) *FieldError {
 	if got == jx.Invalid {
 		return syntaxErr()
@@ -135,8 +132,8 @@ func (r *reader) text(dst *string, maxBytes int) *FieldError {
 	return nil
 }
 
-// enum reads one of a fixed set of strings; dst then holds the constant. The
-// values in later are known and not carried out by this version (W4).
+// enum reads one of values and stores the constant in dst. The variadic values are recognized but
+// unsupported (W4).
 func (r *reader) enum(dst *string, values []string, later ...string) *FieldError {
 	var got string
 	if err := r.text(&got, TextBytesMax); err != nil {
@@ -224,7 +221,7 @@ func (r *reader) raw(dst *Raw, space *[]byte) *FieldError {
 	return nil
 }
 
-// day reads a start or an end: a date without a time is a whole day.
+// day reads a timestamp or a whole day.
 func (r *reader) day(dst *Time) *FieldError {
 	var s string
 	if err := r.text(&s, TextBytesMax); err != nil {

@@ -10,15 +10,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// A column whose name nobody knows, and may be that of money, a limit, an end or a state, is judged by its cells:
-// figures may be just that. So may yes and no, and money with its currency, whatever the name: Regulars may say who can use a code. Text is
-// metadata, and so are the figures of other columns: a season, a size, the number of a shelf.
+// An unrecognized column whose name suggests an amount, limit, expiration or status is rejected if
+// it holds mostly numbers or dates. Mostly yes/no or currency cells are rejected under any name:
+// "Regulars" may restrict a code. Text and other numbers, such as sizes, become metadata.
 
-// figures counts the cells of a column that say something, and of those the figures with yes and no, and amounts with
-// their currency, among them.
+// figures counts a column's non-empty cells, its scalars, and the booleans and currency amounts
+// among those.
 type figures struct{ all, figures, answers, money int }
 
-// weigh counts a row for the columns that nobody knows.
+// weigh updates the statistics of unrecognized columns.
 func (v *VoucherCSV) weigh(cells []string) {
 	for i := range min(len(cells), len(v.columns)) {
 		c := &v.columns[i]
@@ -43,13 +43,13 @@ func (f *figures) count(cell string) {
 	}
 }
 
-// weigh reports cells that are no notes under the name of this column.
+// weigh reports whether the column is too significant to import as metadata.
 func (f *figures) weigh(c *csvColumn) bool {
 	return f.figures*2 > f.all && (mayWeigh(c.plain) || hasUnit(c.header) || max(f.answers, f.money)*2 > f.all)
 }
 
-// Unclear refuses a file that Count has read for the columns that nobody knows and that hold
-// mostly figures; nil if there are none.
+// Unclear returns an error if unrecognized columns hold mostly numbers, dates or booleans. Call it
+// after Count.
 func (v *VoucherCSV) Unclear() error {
 	if why := v.unclear(); why != "" {
 		return &CSVError{Line: v.line, Message: why}
@@ -71,21 +71,19 @@ func (v *VoucherCSV) unclear() string {
 		"such as gift_balance, redemption_quantity, redeemed_quantity, expiration_date or active, or keep it as metadata with the name %s%s", listed(names), metadataPrefix, shown(names[0]))
 }
 
-// hasUnit reports a name that says that money stands below it.
 func hasUnit(header string) bool {
 	_, unit := plainHeader(header)
 	return unit != ""
 }
 
-// currencies are the signs that make a number an amount.
+// currencies lists the words that mark a number as an amount.
 const (
 	digits     = "0123456789"
 	currencies = " eur euro euros usd gbp chf pln zł sek nok dkk kr czk kč huf ft ron jpy cny inr rs cad aud nzd brl r mxn try "
 )
 
-// isFigure reports a number, an amount of money, a date, or yes or no. Digits alone are the
-// name of something where they begin with a zero or are more than an amount has, and so are
-// those after a #.
+// isFigure reports whether cell is a number, amount, date or boolean. Digits count as an identifier
+// if they start with 0 or #, or are too long for an amount.
 func isFigure(cell string) bool {
 	cell = strings.TrimSpace(cell)
 	if !strings.ContainsAny(cell, digits) {
@@ -111,10 +109,10 @@ func isFigure(cell string) bool {
 	return len(letters) == 0 || hasWord(currencies, string(letters)) || isDate(strings.ToLower(cell), string(letters))
 }
 
-// lettersMax is more than a date, a currency, or a yes in any language has.
+// lettersMax exceeds the letters in any date, currency or word for yes.
 const lettersMax = 16
 
-// isDate reports a date with these letters in it.
+// isDate reports whether cell, which contains the given letters, is a date.
 func isDate(cell, letters string) bool {
 	if letters != "t" && letters != "z" && letters != "tz" && !isMonth(letters) {
 		return false

@@ -2,13 +2,12 @@ package wire
 
 // FindRequest is the body of POST /v1/find.
 type FindRequest struct {
-	// Text is what somebody has in hand: a code or its last four characters, a customer's id, e-mail
-	// address or phone number, the number of an order, the id of a redemption or a request, the
-	// name of a campaign.
+	// Text is a code or its last four characters; a customer ID, email address or phone number; an
+	// order number; a redemption or request ID; or a campaign name.
 	Text string `json:"text" max:"255"`
 }
 
-// What a Found was recognised by.
+// Values of Found.By.
 const (
 	FoundByID        = "id"
 	FoundByCode      = "code"
@@ -17,12 +16,11 @@ const (
 	FoundByEmail     = "email"
 	FoundByPhone     = "phone"
 	FoundByName      = "name"
-	FoundByCustomer  = "customer" // a code that the customer holds whom the text names
+	FoundByCustomer  = "customer" // a code owned by the matched customer
 	FoundByRequestID = "request_id"
 )
 
-// Found is something that a text leads to. It has enough to tell it from others; its own path has
-// the rest.
+// Found is a search result, with just enough detail to identify the object.
 type Found struct {
 	Object string `json:"object"` // campaign, customer, order, redemption, redemption_rollback, refusal, voucher
 	ID     string `json:"id,omitempty"`
@@ -35,11 +33,11 @@ type Found struct {
 	// SourceID of a customer or an order.
 	SourceID string `json:"source_id,omitempty"`
 	Email    string `json:"email,omitempty"`
-	// Type and Status are those of the object, and of a refusal Key says why.
+	// Type and Status are the object's. Key is the reason for a decline.
 	Type   string `json:"type,omitempty"`
 	Status string `json:"status,omitempty"`
 	Key    string `json:"key,omitempty"`
-	// Amount is what an order costs, what a redemption took off, or what a card has left.
+	// Amount is an order's total, a redemption's discount or a card's balance.
 	Amount    Opt[int64] `json:"amount,omitzero"`
 	Currency  string     `json:"currency,omitempty"`
 	CreatedAt Time       `json:"created_at,omitzero"`

@@ -7,30 +7,30 @@ import (
 	"strings"
 )
 
-// Conditions are what an order must be like for a code of an imported file. Columns say them, where
-// a request names a validation rule; the import makes the rule.
+// Conditions holds the order conditions of an imported code. The import turns them into a
+// validation rule.
 type Conditions struct {
 	MinimumAmount   Opt[int64]
 	MaximumAmount   Opt[int64]
 	WithProducts    []string // one of them is in the order
 	WithoutProducts []string // none of them is
-	// Emails are whose orders these may be. *@shop.example is everybody there.
+	// Emails lists the allowed customers. *@shop.example matches a whole domain.
 	Emails     []string
 	FirstOrder bool
 	Segments   []string // the customer is in one of them
-	// ExceptProducts and ExceptCollections may be in the order, and the discount is not for them.
+	// ExceptProducts and ExceptCollections may be in the order but are not discounted.
 	ExceptProducts, ExceptCollections []string
-	// OnlyProducts and OnlyCollections have each item of the order, and WithoutCollections none.
+	// OnlyProducts and OnlyCollections must cover every item, and WithoutCollections none.
 	OnlyProducts, OnlyCollections, WithoutCollections []string
 }
 
-// Empty reports that there are none. An amount of 0 is none.
+// Empty reports whether there are no conditions. An amount of 0 counts as unset.
 func (c *Conditions) Empty() bool {
 	return c == nil || c.MinimumAmount.Or(0)|c.MaximumAmount.Or(0) == 0 && !c.FirstOrder &&
 		len(c.WithProducts)+len(c.WithoutProducts)+len(c.Emails)+len(c.Segments)+len(c.ExceptProducts)+len(c.ExceptCollections)+len(c.OnlyProducts)+len(c.OnlyCollections)+len(c.WithoutCollections) == 0
 }
 
-// ApplicableTo returns that of a validation rule which says the same; nil where nothing is excepted.
+// ApplicableTo returns the exclusions as validation rule targets, or nil.
 func (c *Conditions) ApplicableTo() *RuleTargetsAsked {
 	var excluded []RuleTarget
 	for _, id := range c.ExceptProducts {
@@ -45,8 +45,7 @@ func (c *Conditions) ApplicableTo() *RuleTargetsAsked {
 	return &RuleTargetsAsked{Excluded: &excluded}
 }
 
-// Rules returns the rules of that validation rule, if it has any; the same conditions always
-// give the same text.
+// Rules returns the equivalent validation rules, if any. The encoding is deterministic.
 func (c *Conditions) Rules() (Raw, error) {
 	type rule struct {
 		Name       string           `json:"name"`
@@ -105,8 +104,8 @@ func (c *Conditions) Rules() (Raw, error) {
 	return json.Marshal(rules)
 }
 
-// ConditionsOf reads the rules of a validation rule back into columns; nil where these do not say
-// all of it.
+// ConditionsOf converts validation rules to Conditions. It returns nil if the conversion would be
+// lossy.
 func ConditionsOf(rules []byte) *Conditions {
 	var all map[string]json.RawMessage
 	if json.Unmarshal(rules, &all) != nil {
@@ -134,7 +133,7 @@ func ConditionsOf(rules []byte) *Conditions {
 	return c
 }
 
-// read takes one condition over. What it passes over is missed by ConditionsOf.
+// read applies one condition. The round trip in ConditionsOf detects ignored ones.
 func (c *Conditions) read(what string, values []any) {
 	var texts []string
 	for _, v := range values {

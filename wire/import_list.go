@@ -6,8 +6,8 @@ import (
 	"github.com/go-faster/jx"
 )
 
-// listOf returns the list of codes in the body of an import. A page as the API answers it has the list in the field
-// that data_ref names; one code, or several below each other, lack only the brackets.
+// listOf normalizes an import body to a JSON array. It also accepts API list pages and one or more
+// bare objects.
 func listOf(body []byte) []byte {
 	body = bytes.TrimPrefix(body, []byte(byteOrderMark))
 	if text := bytes.TrimLeft(body, " \t\r\n"); len(text) == 0 || text[0] != '{' {
@@ -39,7 +39,7 @@ func listOf(body []byte) []byte {
 	return append(list, ']')
 }
 
-// itemsOf returns the codes of an object without brackets; nil where it is neither a code nor a page.
+// itemsOf returns the comma-separated codes in a voucher or list page, or nil for other objects.
 func itemsOf(object []byte) (items []byte) {
 	ref := ""
 	eachField(object, func(name string, value []byte) bool {
@@ -63,7 +63,7 @@ func itemsOf(object []byte) (items []byte) {
 	return items
 }
 
-// IDOf returns the id of an object, where it has one that is a text.
+// IDOf returns the string "id" member of a JSON object, or "".
 func IDOf(object []byte) (id string) {
 	eachField(object, func(name string, value []byte) bool {
 		if name == "id" && len(value) > 1 && value[0] == '"' {

@@ -2,129 +2,132 @@ package wire
 
 // Values of ImportQuestion.Kind.
 const (
-	QuestionColumn  = "column"  // which of some columns has the code, the number of a customer, a price
-	QuestionWorth   = "worth"   // which says what a code is worth
+	QuestionColumn  = "column"  // which column holds the code, customer number or price
+	QuestionWorth   = "worth"   // which column holds the value
 	QuestionSecret  = "secret"  // a PIN
-	QuestionState   = "state"   // a few values: under which of them a code works
-	QuestionFilled  = "filled"  // texts that may say what a code is for, or that it is gone
-	QuestionPerson  = "person"  // somebody beside a code
-	QuestionDay     = "day"     // days that may be its end
-	QuestionNumber  = "number"  // numbers that may be a limit or money
+	QuestionState   = "state"   // which values mean active
+	QuestionFilled  = "filled"  // text that may restrict or invalidate a code
+	QuestionPerson  = "person"  // a person next to a code
+	QuestionDay     = "day"     // possible expiration dates
+	QuestionNumber  = "number"  // possible limits or amounts
 	QuestionLimit   = "limit"   // whether an empty cell is one use, or no limit
-	QuestionZero    = "zero"    // whether a limit of 0 is none, or no use is left
-	QuestionMinus   = "minus"   // what a card has whose balance is below zero
-	QuestionBalance = "balance" // what cards have left whose cell is empty
-	QuestionGives   = "gives"   // whether a value is on a card, money off or per cent
-	QuestionLimited = "limited" // whether money beside a limit of uses is on a card, or off each order
-	QuestionTwice   = "twice"   // which row holds of a code that has several
-	QuestionType    = "type"    // words that may say which codes are gift cards
-	QuestionKind    = "kind"    // what the codes are that have one word there
-	QuestionRemarks = "remarks" // free text beside some codes
+	QuestionZero    = "zero"    // whether a limit of 0 is unlimited or used up
+	QuestionMinus   = "minus"   // the meaning of a negative balance
+	QuestionBalance = "balance" // the meaning of an empty balance
+	QuestionGives   = "gives"   // whether a value is a balance, amount off or percentage
+	QuestionLimited = "limited" // whether an amount with a usage limit is a balance or amount off
+	QuestionTwice   = "twice"   // which duplicate row wins
+	QuestionType    = "type"    // words that may identify gift cards
+	QuestionKind    = "kind"    // the type that one such word denotes
+	QuestionRemarks = "remarks" // free text in some rows
 	QuestionCommon  = "common"  // whether one of the remaining columns matters
 	QuestionAmounts = "amounts" // the unit of money
 	QuestionDates   = "dates"   // which number is the month
 )
 
-// Values of ColumnMeaning.Means and ImportChoice.Means, beside the names that columns have in the docs.
+// Values of ColumnMeaning.Means and ImportChoice.Means, in addition to documented column names.
 const (
-	MeansNote       = "note"          // it is metadata
-	MeansNothing    = "nothing"       // it is left out
-	MeansPIN        = "pin"           // whoever types the code types it, too
-	MeansValues     = "values"        // codes work under some of its values, and are switched off under others
-	MeansFilled     = "filled"        // codes work where something stands in it
-	MeansEmpty      = "empty"         // and where nothing does
-	MeansSkip       = "skip"          // rows in which something stands there are left out
-	MeansOwed       = "owed"          // of a balance below zero: the shop owes it
-	MeansAddressed  = "addressed"     // a discount with an e-mail address there is for this address alone; other cells are left out
-	MeansPercent    = "percent_off"   // it is the discount, in per cent
-	MeansAmount     = "amount_off"    // or in money
-	MeansUnlimited  = "unlimited"     // of the limit of uses: an empty cell is none
-	MeansOnce       = "once"          // or one use
-	MeansOnceEach   = "once_each"     // or one for each customer
-	MeansUsedUp     = "used_up"       // or, of a 0, that no use is left
-	MeansFull       = "full"          // of a balance: an empty cell is what the card had at first, less what was spent
-	MeansSpent      = "spent"         // or nothing
-	MeansCard       = "card"          // of a value: it is on a gift card
-	MeansDiscount   = "discount"      // or money off an order
-	MeansShipping   = "free_shipping" // of a word for a kind of code
-	MeansFixedPrice = "fixed_price"   // of the type FIXED: the value is the price of the whole order
-	MeansFirst      = "first"         // of the rows of one code
+	MeansNote       = "note"          // import as metadata
+	MeansNothing    = "nothing"       // ignore the column
+	MeansPIN        = "pin"           // the code's PIN
+	MeansValues     = "values"        // some values enable the code and others disable it
+	MeansFilled     = "filled"        // active if non-empty
+	MeansEmpty      = "empty"         // active if empty
+	MeansSkip       = "skip"          // skip rows where it is non-empty
+	MeansOwed       = "owed"          // negative balance: owed by the shop
+	MeansAddressed  = "addressed"     // restrict a discount to this email address; ignore other cells
+	MeansPercent    = "percent_off"   // percentage discount
+	MeansAmount     = "amount_off"    // amount discount
+	MeansUnlimited  = "unlimited"     // empty limit: unlimited
+	MeansOnce       = "once"          // empty limit: one use
+	MeansOnceEach   = "once_each"     // empty limit: one use per customer
+	MeansUsedUp     = "used_up"       // limit of 0: no uses left
+	MeansFull       = "full"          // empty balance: initial value less spend
+	MeansSpent      = "spent"         // empty balance: zero
+	MeansCard       = "card"          // value: gift card balance
+	MeansDiscount   = "discount"      // value: amount off
+	MeansShipping   = "free_shipping" // type name: free shipping
+	MeansFixedPrice = "fixed_price"   // type FIXED: the value is the order total
+	MeansFirst      = "first"         // duplicate rows: the first wins
 	MeansLast       = "last"
-	MeansAsk        = "ask" // of the common question: the column gets a question of its own
+	MeansAsk        = "ask" // common question: raise a question for this column
 )
 
-// ImportQuestion asks what a list does not tell, and what could change what its codes are worth.
+// ImportQuestion describes an ambiguity in a file that could affect the value of its codes.
 type ImportQuestion struct {
-	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
+	// ID is four digits derived from the column and choices, independent of row counts.
 	ID     string `json:"id"`
 	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives,kind,zero,limited"`
 	Column string `json:"column,omitempty"`
 	Text   string `json:"text"`
-	// Values are all that the column has, or some samples. Those of a secret are never told.
+	// Values lists or samples the column's values. Secrets are never included.
 	Values  []ImportValue  `json:"values,omitempty"`
 	Answers []ImportChoice `json:"answers"`
-	// Stops says that it stops an import while it is open, in a project whose questions do.
+	// Stops reports whether the question blocks the import under QuestionsStopImports.
 	Stops bool `json:"stops,omitempty"`
-	// Answer is the one that was given, as ImportHints.Answers takes it; Remembered says that it was with an earlier list.
+	// Answer is the chosen answer in ImportHints.Answers form. Remembered reports that it came from
+	// an earlier import.
 	Answer     string `json:"answer,omitempty"`
 	Remembered bool   `json:"remembered,omitempty"`
-	// Rows is how many codes it concerns, where Values has the first of them.
+	// Rows counts the affected codes when Values is a sample.
 	Rows int64 `json:"rows,omitempty"`
-	// More are the other meanings that a column can be given. One that is chosen stands in Answers.
+	// More lists further mappings for the column. A chosen one appears in Answers.
 	More []ImportChoice `json:"more,omitempty"`
-	// Digits is how many the cells of a secret have, if they are numbers of one length.
+	// Digits is the length of a secret column's values, if all are numbers of equal length.
 	Digits int64 `json:"digits,omitempty"`
-	// Supposes is the first amount of the list, where the sums of the answers suppose that it is on a gift card.
+	// Supposes is the file's first amount, if the totals in Answers assume it is a card balance.
 	Supposes string `json:"supposes,omitempty"`
 }
 
-// ImportValue is what stands in some rows of a column; "" is nothing.
+// ImportValue is a distinct cell value and its row count.
 type ImportValue struct {
 	Value string `json:"value"`
 	Rows  int64  `json:"rows"`
-	Line  int    `json:"line,omitempty"` // of the first of them
-	Code  string `json:"code,omitempty"` // of that row, where single rows are shown
-	// New says that the answer which is remembered does not cover it.
+	Line  int    `json:"line,omitempty"` // first occurrence
+	Code  string `json:"code,omitempty"` // that row's code, when listing single rows
+	// New reports that the saved answer does not cover this value.
 	New bool `json:"new,omitempty"`
 }
 
-// ImportChoice is an answer that can be given.
+// ImportChoice is a possible answer to an ImportQuestion.
 type ImportChoice struct {
 	ID    string `json:"id"` // a letter
 	Text  string `json:"text"`
 	Means string `json:"means"`
-	// Column is the one that it chooses, Value the value, unit or order.
+	// Column is the selected column, and Value the selected value, unit or order.
 	Column  string   `json:"column,omitempty"`
 	Value   string   `json:"value,omitempty"`
 	Samples []string `json:"samples,omitempty"`
-	// Several says that it can be given together with others that say so.
+	// Several marks choices that can be combined.
 	Several bool `json:"several,omitempty"`
-	// Rows are those whose codes work by it, and Money is what is left on their gift cards, where that is known.
+	// Rows counts the codes active under this choice. Money is their gift balance, if known.
 	Rows  int64  `json:"rows,omitempty"`
 	Money string `json:"money,omitempty"`
-	// Spendable is what all gift cards of the list could pay by it and the answers so far. While the unit of money is open it has
-	// one sum for each. A dry run of a short list tells it, where the answers differ in that.
+	// Spendable is the total spendable gift balance under this choice and earlier answers, with one
+	// entry per unit while the unit is unresolved. It is set in dry runs of short files, if the
+	// choices differ.
 	Spendable []string `json:"spendable,omitempty"`
-	// Units has, for each of two sums, the answer about the unit of money, and what the first amount is by it.
+	// Units holds, for each of two totals, the unit answer and the resulting first amount.
 	Units []ImportUnit `json:"units,omitempty"`
 }
 
-// ImportUnit is an answer to a question that another answer would bring.
+// ImportUnit is an answer to a follow-up question about the unit.
 type ImportUnit struct {
-	Answer string `json:"answer"` // as ImportHints.Answers takes it
+	Answer string `json:"answer"` // in ImportHints.Answers form
 	Value  string `json:"value"`
 }
 
-// ColumnMeaning is what somebody has said of a column. It holds whatever the column is called.
+// ColumnMeaning is a user's column mapping. It overrides inference from the header.
 type ColumnMeaning struct {
 	Column string `json:"column"`
 	Means  string `json:"means"`
-	// Works and Off are the values of MeansValues, as CellValue has them.
+	// Works and Off list the enabling and disabling values for MeansValues, normalized by
+	// CellValue.
 	Works []string `json:"works,omitempty"`
 	Off   []string `json:"off,omitempty"`
 }
 
-// ImportAnswer is an answer that a project remembers, so that the next list is not asked again.
+// ImportAnswer is an answer saved in the project for later imports.
 type ImportAnswer struct {
 	ID   string `json:"id,omitempty"`
 	List string `json:"list"` // codes, customers, products, skus or orders

@@ -4,132 +4,130 @@ import "slices"
 
 // Values of ImportReading.Amounts.
 const (
-	AmountsMajor = "major" // 12.50 is twelve and a half
-	AmountsMinor = "minor" // and so is 1250
+	AmountsMajor = "major" // as in 12.50
+	AmountsMinor = "minor" // as in 1250
 )
 
-// ImportHints are what a request may say of the file that it brings, where the file does not tell.
+// ImportHints holds the request options that resolve ambiguities in a file.
 type ImportHints struct {
-	// From is the program that wrote the file; "" where its header tells.
+	// From names the source system. If empty, it is detected from the header.
 	From string `json:"from,omitempty"`
 	// Amounts is the unit of all money in the file: AmountsMajor or AmountsMinor.
 	Amounts string `json:"amounts,omitempty"`
 	// Dates is the order of the numbers in all dates: DatesDMY, DatesMDY or DatesYMD.
 	Dates string `json:"dates,omitempty"`
-	// Drop names the columns that the codes may lose.
+	// Drop lists columns whose data may be discarded.
 	Drop []string `json:"drop,omitempty"`
-	// Skip names the columns of which the codes may lose nothing: those that would are left out.
+	// Skip lists columns for which rows are skipped rather than imported with data loss.
 	Skip []string `json:"skip,omitempty"`
-	// Answers are those to the questions about the file, with a hyphen between them: 4821b-0937a. Each is the id of a
-	// question and the letters of its answers.
+	// Answers is a hyphen-separated list of question IDs, each followed by its choice letters:
+	// 4821b-0937a.
 	Answers string `json:"answers,omitempty"`
-	// Fix corrects single rows of a table of codes: FIVER:minimum_order_amount=20, line 7:skip. Before the colon stands the code or
-	// the line, and behind it FixOn, FixOff, FixSkip, FixShipping, FixUndo, or a column of the file or of the docs with its cell.
+	// Fix lists row corrections, such as "FIVER:minimum_order_amount=20" or "line 7:skip". A code
+	// or line precedes the colon. It is followed by FixOn, FixOff, FixSkip, FixShipping, FixUndo,
+	// or column=value with a file header or documented column.
 	Fix []string `json:"fix,omitempty"`
 	// Map overrides rows of ImportReport.Mapping. Each entry is KEY=MEANING. In a job's ImportReading
 	// it holds only the entries that rewrite cells, which need format 4.
 	Map []string `json:"map,omitempty"`
 }
 
-// Skips reports a column whose codes are left out where they would lose what it says.
+// Skips reports whether a column is in h.Skip.
 func (h *ImportHints) Skips(name string) bool {
 	return slices.ContainsFunc(h.Skip, func(skip string) bool { return foldName(skip) == foldName(name) })
 }
 
-// Drops reports a column, or a field of a list in JSON, that the codes may lose.
+// Drops reports whether a column or JSON field is in h.Drop.
 func (h *ImportHints) Drops(name string) bool {
 	return slices.ContainsFunc(h.Drop, func(drop string) bool { return foldName(drop) == foldName(name) })
 }
 
-// ImportReading says how the cells of a file are meant, where a cell alone does not tell. What a
-// request leaves open is found from all rows of the file, once; the job keeps it, so that
-// it reads the file in the same way after a restart.
+// ImportReading specifies how to parse a file's ambiguous cells. Options missing from the request
+// are inferred once from all rows and stored with the job, so parsing is identical after a restart.
 type ImportReading struct {
 	ImportHints
-	// Decimal is "," or ".", with which fractions begin where 1,250 may be two numbers.
+	// Decimal is the decimal separator, "," or ".", for ambiguous numbers such as 1,250.
 	Decimal string `json:"decimal,omitempty"`
-	// Forms are what the rows tell of the order of dates.
+	// Forms holds the inferred date orders.
 	Forms []DateForm `json:"forms,omitempty"`
-	// Meanings are what the answers, of this request and of earlier ones, say of columns.
+	// Meanings holds the column mappings from current and saved answers.
 	Meanings []ColumnMeaning `json:"meanings,omitempty"`
-	// Zone, Currency, Type, Discount and Quantity are those of the campaign and the project: a row
-	// that says none has them.
+	// Zone, Currency, Type, Discount and Quantity are row defaults from the campaign and project.
 	Zone     string     `json:"zone,omitempty"`
 	Currency string     `json:"currency,omitempty"`
 	Type     string     `json:"type,omitempty"`
 	Discount string     `json:"discount,omitempty"`
 	Quantity Opt[int64] `json:"quantity,omitzero"`
-	// NoLimit, NoBalance and NoKind are what was answered about rows that leave these open, ZeroLimit about a limit of 0. Outdated are
-	// the lines that are left out, since another row has their code.
+	// NoLimit, NoBalance and NoKind answer questions about missing values, and ZeroLimit about a
+	// limit of 0. Outdated lists lines skipped as duplicates.
 	NoLimit   string `json:"no_limit,omitempty"`
 	NoBalance string `json:"no_balance,omitempty"`
 	NoKind    string `json:"no_kind,omitempty"`
 	ZeroLimit string `json:"zero_limit,omitempty"`
 	Outdated  []int  `json:"outdated,omitempty"`
-	// Limited is NoKind for money that has a limit of uses beside it.
+	// Limited is like NoKind for amounts with a usage limit.
 	Limited string `json:"limited,omitempty"`
-	// Minus is what was answered about balances below zero.
+	// Minus is the answer about negative balances.
 	Minus string `json:"minus,omitempty"`
-	// Kinds are what was answered about words for kinds of codes, each of which stands in Works.
+	// Kinds holds the answers about type names, which are listed in Works.
 	Kinds []ColumnMeaning `json:"kinds,omitempty"`
 	// Legacy keeps names and addresses as metadata and ignores the JSON field pin, as v1.1.0 did.
 	// It follows the project's compatibility setting and is not stored with a job.
 	Legacy bool `json:"-"`
 }
 
-// Answered reports that somebody has said more of the file than the first releases could be told.
+// Answered reports whether r has answers or corrections, which the first releases did not support.
 func (r *ImportReading) Answered() bool {
 	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind+r.ZeroLimit+r.Limited+r.Minus != ""
 }
 
-// DateForm is the order of dates in one column, where their numbers have this sign between them.
+// DateForm is the date order for one column and separator.
 type DateForm struct {
 	Column string `json:"column"`
 	Sign   string `json:"sign"`
 	Order  string `json:"order"`
 }
 
-// ImportReport is the answer of an import with dry=true: how the file was understood, and what would
-// come of it. Nothing was created.
+// ImportReport is the result of a dry-run import (dry=true): how the file was parsed and what would
+// be created.
 type ImportReport struct {
 	Object string `json:"object"` // import_report
 	Format string `json:"format"` // csv or json
 	From   string `json:"from,omitempty"`
-	// Notes say how the file was read: its encoding, what was left out, the unit of its money.
+	// Notes describe the encoding, omissions and unit of amounts.
 	Notes   []string       `json:"notes"`
 	Columns []ImportColumn `json:"columns"`
-	// MetadataColumns are those that are kept as metadata.
+	// MetadataColumns lists the columns imported as metadata.
 	MetadataColumns []string `json:"metadata_columns"`
-	// Rows is what stands in the file; Codes is how many of them would be created.
+	// Rows counts the file's rows, and Codes those that would be created.
 	Rows  int64 `json:"rows_count"`
 	Codes int64 `json:"codes_count"`
-	// UsesLeft is how often all codes together could be redeemed, apart from the Unlimited ones.
+	// UsesLeft totals the remaining uses, excluding Unlimited codes.
 	UsesLeft  int64         `json:"uses_left"`
 	Unlimited int64         `json:"unlimited_count"`
 	Points    int64         `json:"points"` // on all loyalty cards
 	Money     []ImportMoney `json:"money"`
-	// Campaigns are those that the rows name, or the one that all codes go to; absent for codes that
-	// stand alone.
+	// Campaigns lists the destination campaigns. It is absent for standalone codes.
 	Campaigns []ImportCampaign `json:"campaigns,omitempty"`
-	// First are the first rows as they will be. Objects are those of a file of customers, products or orders.
+	// First previews the first codes. Objects previews customers, products or orders.
 	First    []VoucherImport `json:"first"`
 	Objects  []Raw           `json:"objects,omitempty"`
 	Rejected int64           `json:"rejected_count"`
-	// Rejects has each kind of row that would not be created, the most frequent first.
+	// Rejects groups rejected rows by reason, most frequent first.
 	Rejects []ImportReject `json:"rejects"`
-	// Refused says why nothing of the file would be imported, and what to say or to change; empty
-	// for a file that would be.
+	// Refused lists the reasons, with remedies, for which the whole file would be rejected.
 	Refused []string `json:"refused"`
-	// Questions are open; Answered are those that the request, or an earlier one, has answered.
+	// Questions lists unanswered questions, and Answered those resolved by this or an earlier
+	// request.
 	Questions []ImportQuestion `json:"questions,omitempty"`
 	Answered  []ImportQuestion `json:"answered,omitempty"`
-	// Inactive is how many of the codes are switched off.
+	// Inactive counts disabled codes.
 	Inactive int64 `json:"inactive_count,omitempty"`
 	// Review has the first rows of a table of codes that have a remark or a correction, or would be rejected.
 	Review []ImportRow `json:"review,omitempty"`
-	// Differing is absent where each row whose code is there says the same as that code.
+	// Differing is absent if all rows match their existing codes.
 	Differing *ImportDiffering `json:"differing,omitempty"`
-	// Losses has each column that codes of a table would come without, unless the request leaves these codes out.
+	// Losses lists columns whose data would be lost, unless the request skips those rows.
 	Losses []ImportLoss `json:"losses,omitempty"`
 	// Mapping is the editable interpretation of a CSV or spreadsheet file.
 	Mapping []ImportMapping `json:"mapping,omitempty"`
@@ -153,30 +151,31 @@ type ImportMapping struct {
 	Options []string `json:"options,omitempty"`
 }
 
-// ImportLost is what a code cannot bring along.
+// ImportLost describes data that cannot be imported with a code.
 type ImportLost struct {
-	Column string `json:"column"` // as ImportHints.Drop takes it
+	Column string `json:"column"` // in ImportHints.Drop form
 	Reason string `json:"reason"`
 }
 
-// ImportLoss has the codes that one answer is about. A code stands in each loss that it has.
+// ImportLoss lists the codes affected by one loss. A code can appear in several.
 type ImportLoss struct {
 	ImportLost
-	// Accepted says that the request drops the column.
+	// Accepted reports whether the request drops the column.
 	Accepted bool `json:"accepted,omitempty"`
-	// Codes is how many come without it once all losses are accepted. Rows has the first of them, and rows that are rejected anyway.
+	// Codes counts the affected codes if all losses are accepted. Rows samples them and includes
+	// rejected rows.
 	Codes int64       `json:"codes_count"`
 	Rows  []ImportRow `json:"rows"`
 }
 
-// ImportDiffering are the rows that say something else than their code, which an import does not change.
+// ImportDiffering summarizes rows that differ from existing codes, which an import never modifies.
 type ImportDiffering struct {
 	Rows int64 `json:"rows_count"`
 	// First has all differences of the first of these rows.
 	First []ImportDifference `json:"first"`
 }
 
-// What a row and its code can differ in.
+// Values of ImportDifference.What.
 const (
 	DiffersBalance = "balance"
 	DiffersActive  = "active"
@@ -191,91 +190,93 @@ const (
 	DiffersPerCustomer = "per_customer"
 	DiffersCampaign    = "campaign"
 	DiffersHolderOnly  = "holder_only"
-	// DiffersHolder and DiffersSchedule say only whether the code has another one, or none.
+	// DiffersHolder and DiffersSchedule report only that the value is different or missing.
 	DiffersHolder   = "holder"
 	DiffersSchedule = "schedule"
 )
 
-// ImportDifference is one thing in which a row is not as its code.
+// ImportDifference is a field in which a row differs from the existing code.
 type ImportDifference struct {
 	Code string `json:"code"`
 	What string `json:"what"`
-	// Row is what the row says, and Stays what the code has, as people write it: 12.50 EUR, 10%, 2027-01-31.
+	// Row is the file's value and Stays the existing one, formatted for display: 12.50 EUR, 10%,
+	// 2027-01-31.
 	Row   string `json:"row"`
 	Stays string `json:"stays"`
-	// VoucherID is absent for a code that is not there yet: it stays as an earlier row of the file has it.
+	// VoucherID is absent if the conflict is with an earlier row of the file.
 	VoucherID string `json:"voucher_id,omitempty"`
 }
 
-// ImportRow is a row that somebody may want to correct.
+// ImportRow is a row listed for review.
 type ImportRow struct {
 	Line   int    `json:"line"`
 	Code   string `json:"code,omitempty"`
 	Remark string `json:"remark,omitempty"`
-	// Rejected is why it would not become a code. Else As is that code.
+	// Rejected is the rejection reason. If it is empty, As is the resulting code.
 	Rejected string         `json:"rejected,omitempty"`
 	As       *VoucherImport `json:"as,omitempty"`
-	// Money is what its card has left or its discount takes off, Least what an order must cost, and Most what it takes off at most, all
-	// written as people do.
+	// Money is the balance or amount off, Least the minimum order amount, and Most the maximum
+	// discount, formatted for display.
 	Money      string `json:"money,omitempty"`
 	Least      string `json:"least,omitempty"`
 	Most       string `json:"most,omitempty"`
 	FirstOrder bool   `json:"first_order,omitempty"`
-	// With are products of which an order must have one, Without the products and collections that it must not have, and Only those
-	// that must have each of its items. Except are those that the discount is not for.
+	// An order must contain one of With, none of Without, and nothing outside Only. Except lists
+	// items that are not discounted.
 	With    []string `json:"with,omitempty"`
 	Only    []string `json:"only,omitempty"`
 	Without []string `json:"without,omitempty"`
 	Except  []string `json:"except,omitempty"`
-	// Segments are those of which a customer must be in one.
+	// Segments restricts the code to members of any listed segment.
 	Segments []string `json:"segments,omitempty"`
-	// FirstDay and LastDay are those on which it works, in the time zone of its campaign or project: 2027-01-31.
+	// FirstDay and LastDay are inclusive dates in the campaign's or project's time zone:
+	// 2027-01-31.
 	FirstDay string `json:"first_day,omitempty"`
 	LastDay  string `json:"last_day,omitempty"`
-	// Doubt says why the code may be worth something else than the list means.
+	// Doubt warns that the code's value may differ from the file's intent.
 	Doubt string `json:"doubt,omitempty"`
-	// Loses is all that its code would come without.
+	// Loses lists the data that would not be imported.
 	Loses []ImportLost `json:"loses,omitempty"`
 	// OrderBefore and OrderAfter are the totals of a sample order without and with the code.
 	OrderBefore string `json:"order_before,omitempty"`
 	OrderAfter  string `json:"order_after,omitempty"`
 }
 
-// ImportCampaign is a campaign that codes of a file go to.
+// ImportCampaign is a destination campaign of an import.
 type ImportCampaign struct {
 	Name  string `json:"name"`
-	ID    string `json:"id,omitempty"` // of one that is there
+	ID    string `json:"id,omitempty"` // set if it exists
 	Codes int64  `json:"codes_count,omitempty"`
-	// Create is the campaign that is made with the codes; absent for one that is there.
+	// Create is set if the import creates the campaign.
 	Create *CampaignCreate `json:"create,omitempty"`
 }
 
-// ImportColumn is how a column was understood.
+// ImportColumn describes a column's mapping.
 type ImportColumn struct {
 	Name string `json:"name"`
-	// Field is what it says of a code; "" for one that says nothing.
+	// Field is the target field, or "" if the column is ignored.
 	Field string `json:"field,omitempty"`
-	// Form is how its cells were read, where they could be read in several ways.
+	// Form describes the format chosen for ambiguous cells.
 	Form string `json:"form,omitempty"`
-	// Example is one of its first cells, in a dry run of a table of codes. Secrets, and columns that are left out, have none.
+	// Example is a sample cell in a dry run of a code table. It is empty for secret and omitted
+	// columns.
 	Example string `json:"example,omitempty"`
 }
 
-// ImportMoney sums up amounts of one kind in one currency. They are written as people write
-// money: 12.50 EUR.
+// ImportMoney summarizes amounts of one kind and currency, formatted as in 12.50 EUR.
 type ImportMoney struct {
 	Of       string `json:"of"` // gift_cards or discounts
 	Count    int64  `json:"count"`
 	Smallest string `json:"smallest"`
 	Largest  string `json:"largest"`
 	Sum      string `json:"sum,omitempty"` // of gift cards
-	// Inactive is the part of the sum on cards that are switched off.
+	// Inactive is the part of Sum on disabled cards.
 	Inactive string `json:"inactive,omitempty"`
-	// Spendable is the part on cards that are neither switched off nor ended; absent where that is all.
+	// Spendable is the part on enabled, unexpired cards. It is absent if equal to Sum.
 	Spendable string `json:"spendable,omitempty"`
 }
 
-// Kind says in words what is counted. Discounts in per cent are not.
+// Kind returns a label for the amounts. Percentage discounts are not counted.
 func (m *ImportMoney) Kind() string {
 	if m.Of == "discounts" {
 		return "amount discounts"
@@ -283,10 +284,10 @@ func (m *ImportMoney) Kind() string {
 	return "gift cards"
 }
 
-// ReasonLeftOut stands in place of an error key for a row that is left out by an answer or a correction, or is a sum.
+// ReasonLeftOut replaces the error key for totals rows and rows skipped by an answer or correction.
 const ReasonLeftOut = "left_out"
 
-// ImportReject is one kind of row that is not created, with an example.
+// ImportReject counts the rows rejected for one reason, with an example.
 type ImportReject struct {
 	Count   int64  `json:"count"`
 	Row     int64  `json:"row"`
@@ -296,7 +297,7 @@ type ImportReject struct {
 	Details string `json:"details"`
 }
 
-// Compact is a value in one line of JSON, with text as it is.
+// Compact encodes v as single-line JSON without HTML escaping.
 func Compact(v any) (string, error) {
 	text, err := marshalPlain(v)
 	return string(text), err

@@ -4,8 +4,7 @@ package wire
 // has a page docs/errors/<key>.md, and its status and text in coupon/outcome.go or in
 // keys_table.go.
 const (
-	// Refusals of a redemption or validation, in the order in which the first
-	// that applies is answered (P6).
+	// Decline reasons, in order of precedence (P6).
 	KeyNotFound                     = "not_found"
 	KeyPINRequired                  = "pin_required"
 	KeyPINAttemptsExceeded          = "pin_attempts_exceeded"
@@ -29,7 +28,7 @@ const (
 	KeyNoEffect                     = "no_effect"
 	KeyLockedBySession              = "locked_by_session"
 
-	// Refusals of other changes.
+	// Rejections of other changes.
 	KeyAlreadyRolledBack              = "already_rolled_back"
 	KeyInvalidRedemptionParent        = "invalid_redemption_parent"
 	KeyDuplicateFound                 = "duplicate_found"
@@ -45,7 +44,7 @@ const (
 	KeyClusterAtRisk                  = "cluster_at_risk"
 	KeyJobCancelled                   = "job_cancelled"
 
-	// Requests that cannot be understood or are not allowed.
+	// Invalid or unauthorized requests.
 	KeyInvalidPublishParams    = "invalid_publish_params"
 	KeyInvalidPayload          = "invalid_payload"
 	KeyInvalidQueryParams      = "invalid_query_params"
@@ -72,7 +71,7 @@ const (
 	KeyPayloadTooLarge         = "payload_too_large"
 	KeyUnsupportedMediaType    = "unsupported_media_type"
 
-	// Not done, and worth trying again after Retry-After.
+	// Not applied; retry after Retry-After.
 	KeyTooManyRequests = "too_many_requests"
 	KeyCapacity        = "capacity"
 	KeyDiskFull        = "disk_full"
@@ -80,12 +79,11 @@ const (
 	KeyDraining        = "draining"
 	KeyClockJump       = "clock_jump"
 
-	// Unknown.
+	// Unknown outcome.
 	KeyOutcomeUnknown = "outcome_unknown"
 	KeyInternalError  = "internal_error"
 
-	// Voucherify's keys for what this version does not carry out. They are here
-	// so that the client knows them and no other meaning is given to them.
+	// Reserved Voucherify keys. The client recognizes them, and they must not be repurposed.
 	KeyInvalidExportParams   = "invalid_export_params"
 	KeyMultipleRequests      = "multiple_requests"
 	KeyPromotionInactive     = "promotion_inactive"

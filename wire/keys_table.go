@@ -2,21 +2,20 @@ package wire
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Family says what a caller can do about an error.
+// Family classifies errors by how a caller should react.
 type Family uint8
 
-// The families. Only FamilyUnknown leaves the effect open (P5).
+// Error families. Only FamilyUnknown leaves the outcome undetermined (P5).
 const (
-	// FamilyRefusal: understood, and decided against. Asking again unchanged
-	// gives the same answer until the state changes.
+	// FamilyRefusal is a business decline. Retries get the same response until the state changes.
 	FamilyRefusal Family = iota + 1
-	// FamilyRequest: the request itself must change.
+	// FamilyRequest means the request must be corrected.
 	FamilyRequest
-	// FamilyRetry: not done; the same request may succeed after Retry-After.
+	// FamilyRetry means the request had no effect and may succeed after Retry-After.
 	FamilyRetry
-	// FamilyUnknown: may have happened; ask again with the same key.
+	// FamilyUnknown means the request may have taken effect. Retry with the same idempotency key.
 	FamilyUnknown
-	// FamilyReserved: a key of Voucherify's that this version never answers.
+	// FamilyReserved is for Voucherify keys that this version never returns.
 	FamilyReserved
 )
 
@@ -45,7 +44,7 @@ func (f Family) Outcome() string {
 	return NotDone
 }
 
-// KeyInfo is the row of one error key.
+// KeyInfo describes an error key.
 type KeyInfo struct {
 	Key     string
 	Status  int // HTTP
@@ -53,11 +52,10 @@ type KeyInfo struct {
 	Message string
 }
 
-// Page returns the path of the key's help page below the documentation's root,
-// for the answer's Link header.
+// Page returns the path of the key's documentation page, for the Link header.
 func (k KeyInfo) Page() string { return "errors/" + k.Key }
 
-// Lookup returns the row of a key.
+// Lookup returns the KeyInfo for key.
 func Lookup(key string) (KeyInfo, bool) {
 	if o, ok := coupon.RefusalOf(key); ok {
 		return refusalInfo(o), true
@@ -70,7 +68,7 @@ func Lookup(key string) (KeyInfo, bool) {
 	return KeyInfo{}, false
 }
 
-// Keys returns all rows, the refusals first. The caller owns the slice.
+// Keys returns all error keys, declines first. The caller owns the slice.
 func Keys() []KeyInfo {
 	var all []KeyInfo
 	for _, o := range coupon.Precedence() {
@@ -81,8 +79,8 @@ func Keys() []KeyInfo {
 	return append(all, otherKeys[:]...)
 }
 
-// refusalInfo is the row of what the state of a code or a campaign refuses: package coupon
-// has its status and its text. Three of its keys are answered for other reasons, too.
+// refusalInfo returns the KeyInfo for a coupon.Outcome. Three outcomes share their key with errors
+// of other families.
 func refusalInfo(o coupon.Outcome) KeyInfo {
 	family := FamilyRefusal
 	switch o {
@@ -94,8 +92,7 @@ func refusalInfo(o coupon.Outcome) KeyInfo {
 	return KeyInfo{o.Key(), o.HTTPStatus(), family, o.Message()}
 }
 
-// otherKeys is the one place where a key that is no coupon.Outcome gets its status, its
-// family and its text. The recipe for a new refusal stands at the table in
+// otherKeys defines every key that is not a coupon.Outcome. To add a decline reason, see
 // coupon/outcome.go.
 var otherKeys = [...]KeyInfo{
 	{KeyInvalidRedemptionParent, 400, FamilyRefusal, "Part of a stacked redemption cannot be rolled back alone."},

@@ -1,43 +1,41 @@
 package wire
 
-// Liability is the answer of GET /v1/liability: what is owed on gift cards, and what
-// changed it from one instant to another.
+// Liability is the response to GET /v1/liability: outstanding gift card liability and its changes
+// over a period.
 type Liability struct {
 	Object string `json:"object"` // liability
-	// CampaignID is there when the question was about one campaign.
+	// CampaignID is set if the query named a campaign.
 	CampaignID string `json:"campaign_id,omitempty"`
-	// From and To are the instants that were asked for: From inclusive, To not.
+	// From is inclusive and To exclusive.
 	From Time `json:"from,omitzero"`
 	To   Time `json:"to,omitzero"`
-	// AsOf is the instant up to which nothing is missing. Once it has reached To, the
-	// answer never changes.
+	// AsOf is the time up to which the data is complete. The report is final once it reaches To.
 	AsOf Time `json:"as_of"`
 	// Data has a row for each currency, in minor units.
 	Data []CurrencyLiability `json:"data"`
-	// Origins splits the same by where the money came from: the rows of a currency sum up to that
-	// in Data.
+	// Origins breaks Data down by source of funds.
 	Origins []OriginLiability `json:"origins,omitempty"`
 }
 
-// CurrencyLiability is what is owed on the gift cards of one currency. Closing is
-// Opening and Issued, Added and Refunded, less Removed, Redeemed and Deleted.
+// CurrencyLiability is the gift card liability in one currency. Closing = Opening + Issued + Added
+// + Refunded - Removed - Redeemed - Deleted.
 type CurrencyLiability struct {
 	Currency string `json:"currency"`
 	Opening  int64  `json:"opening"`
-	// Issued came with new cards: created, generated or imported.
+	// Issued is the value of created, generated and imported cards.
 	Issued int64 `json:"issued"`
-	// Added and Removed were changed on cards that were there, but not by redemptions and rollbacks.
+	// Added and Removed are balance adjustments other than redemptions and rollbacks.
 	Added    int64 `json:"added"`
 	Removed  int64 `json:"removed"`
 	Redeemed int64 `json:"redeemed"`
-	// Refunded was given back by rollbacks.
+	// Refunded is the value restored by rollbacks.
 	Refunded int64 `json:"refunded"`
 	// Deleted was left on cards that were deleted, alone or with their campaign.
 	Deleted int64 `json:"deleted"`
 	Closing int64 `json:"closing"`
 
-	// The others are parts of Issued, Added and Removed, by their causes. Orders have paid for IssuedSold and AddedSold, and do not pay for
-	// RemovedCanceled any more. What is replaced has moved from lost cards to new ones.
+	// The remaining fields break down Issued, Added and Removed by cause. Sold value was paid by
+	// orders, canceled value no longer is, and replaced value moved from lost cards to new ones.
 	IssuedSold      int64 `json:"issued_sold,omitempty"`
 	AddedSold       int64 `json:"added_sold,omitempty"`
 	AddedGoodwill   int64 `json:"added_goodwill,omitempty"`
@@ -46,14 +44,14 @@ type CurrencyLiability struct {
 	RemovedReplaced int64 `json:"removed_replaced,omitempty"`
 }
 
-// OriginLiability is what is owed on cards whose money came from one origin. What was issued on
-// cards that were brought along is what they held when they came: an opening balance, and no sale.
+// OriginLiability is the liability for one source of funds. For imported cards, Issued is the
+// opening balance rather than a sale.
 type OriginLiability struct {
 	Origin string `json:"origin"` // as in Gift
 	CurrencyLiability
 }
 
-// Add adds what is owed on the cards of one more origin.
+// Add appends an origin and updates its currency's total.
 func (l *Liability) Add(o *OriginLiability) {
 	l.Origins = append(l.Origins, *o)
 	n := len(l.Data)
@@ -78,8 +76,8 @@ func (l *Liability) Add(o *OriginLiability) {
 	sum.RemovedReplaced += o.RemovedReplaced
 }
 
-// OwedCards is the answer of GET /v1/liability/cards: a page of the gift cards that had money at an instant. A page may
-// have fewer than were asked for though there are more.
+// OwedCards is a page of GET /v1/liability/cards: gift cards with a balance at a given time. A
+// short page is not necessarily the last.
 type OwedCards struct {
 	Object     string     `json:"object"`   // list
 	DataRef    string     `json:"data_ref"` // data
@@ -88,7 +86,7 @@ type OwedCards struct {
 	NextCursor string     `json:"next_cursor,omitempty"`
 }
 
-// OwedCard is a gift card with what it held at an instant. Everything else is said of it as it is now.
+// OwedCard is a gift card with its historical balance. All other fields are current.
 type OwedCard struct {
 	VoucherID      string `json:"voucher_id"`
 	Code           string `json:"code"`
@@ -99,6 +97,6 @@ type OwedCard struct {
 	Owed           int64  `json:"owed"` // minor units
 	CreatedAt      Time   `json:"created_at"`
 	ExpirationDate Time   `json:"expiration_date,omitzero"`
-	// Deleted says that it was deleted since.
+	// Deleted reports whether the card has since been deleted.
 	Deleted bool `json:"deleted,omitempty"`
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// Names under which lists carry their elements, and the value of data_ref.
+// Values of data_ref, the name of the member that holds a list's elements.
 const (
 	ListVouchers          = "vouchers"
 	ListCampaigns         = "campaigns"
@@ -18,30 +18,29 @@ const (
 	ListData              = "data"
 )
 
-// List is the answer of every list. The elements stand under the name that
-// DataRef gives, as the SDKs expect.
+// List is a page of results. As the SDKs expect, Data is encoded under the name in DataRef.
 type List[T any] struct {
 	DataRef string
 	Data    []T
 	Total   int64
-	// TotalIsEstimate is ours: Total was not counted exactly.
+	// TotalIsEstimate reports that Total is approximate. Scrip extension.
 	TotalIsEstimate bool
 	HasMore         bool
-	// NextCursor is ours: the cursor parameter of the next page, opaque.
+	// NextCursor is the opaque cursor of the next page. Scrip extension.
 	NextCursor string
 	// MoreStartingAfter is the starting_after_id parameter of the next page of
 	// transactions.
 	MoreStartingAfter string
-	// AsOf is ours: the instant that the view stands at. Zero means that the
-	// answer is linearizable.
+	// AsOf is the time up to which the view is current. Zero means the read was linearizable. Scrip
+	// extension.
 	AsOf Time
 	// Uses are the extra fields of a voucher's list of redemptions.
 	Uses *VoucherUses
-	// Kept are the extra fields of the list of refusals.
+	// Kept holds the extra fields of a list of declines.
 	Kept *RefusalsKept
 }
 
-// VoucherUses are what GET /v1/vouchers/{code}/redemption says beside the list.
+// VoucherUses holds the extra fields of GET /v1/vouchers/{code}/redemption.
 type VoucherUses struct {
 	Quantity         Opt[int64] `json:"quantity"`
 	RedeemedQuantity int64      `json:"redeemed_quantity"`
@@ -73,7 +72,7 @@ func (l List[T]) MarshalJSON() ([]byte, error) {
 		return nil, err
 	}
 	out := append(head[:len(head)-1], ',')
-	if l.DataRef == ListSchemas { // newer clients read them under the other name
+	if l.DataRef == ListSchemas { // newer clients expect "data"
 		if out, err = l.appendElements(append(out, `"data":`...)); err != nil {
 			return nil, err
 		}
@@ -98,8 +97,8 @@ func (l *List[T]) appendElements(out []byte) (_ []byte, err error) {
 	return append(out, ']'), nil
 }
 
-// appendElement writes an element with its own encoder where it has one. The standard
-// encoder would call that too, and then read every byte of it twice.
+// appendElement calls v's own encoder if it has one, avoiding the extra passes that encoding/json
+// makes over the output.
 func appendElement(dst []byte, v any) ([]byte, error) {
 	switch v := v.(type) {
 	case *RedemptionEntry:
@@ -111,7 +110,7 @@ func appendElement(dst []byte, v any) ([]byte, error) {
 	return append(dst, b...), err
 }
 
-// UnmarshalJSON reads a list whatever the name of its elements is.
+// UnmarshalJSON decodes the elements from the member named by data_ref.
 func (l *List[T]) UnmarshalJSON(b []byte) error {
 	var head listHead
 	if err := json.Unmarshal(b, &head); err != nil {
@@ -133,8 +132,8 @@ func (l *List[T]) UnmarshalJSON(b []byte) error {
 	return json.Unmarshal(data, &l.Data)
 }
 
-// RedemptionEntry is an element of a list of redemptions: one or the other. Return is only
-// read by its id: lists have what it gave back.
+// RedemptionEntry holds exactly one redemption, rollback or return. Returns appear only in lookups
+// by ID; lists show their rollbacks.
 type RedemptionEntry struct {
 	Redemption *Redemption
 	Rollback   *Rollback
@@ -157,7 +156,7 @@ func (e *RedemptionEntry) append(dst []byte) ([]byte, error) {
 	return nil, fmt.Errorf("a redemption entry is neither a redemption nor a rollback nor a return")
 }
 
-// UnmarshalJSON tells them apart by their object field.
+// UnmarshalJSON selects the type by the "object" field.
 func (e *RedemptionEntry) UnmarshalJSON(b []byte) error {
 	var kind struct {
 		Object string `json:"object"`

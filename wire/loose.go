@@ -6,10 +6,10 @@ import (
 	"github.com/go-faster/jx"
 )
 
-// Clients and published templates write some values in another type than the description has. Where only one thing can be
-// meant, it is taken.
+// Some clients and templates send values with the wrong JSON type. These are accepted when
+// unambiguous.
 
-// textOrInteger reads an id that the caller's system may count: 1042 is "1042".
+// textOrInteger reads a string ID, accepting 1042 for "1042".
 func (r *reader) textOrInteger(dst *string, maxBytes int) *FieldError {
 	if r.d.Next() != jx.Number {
 		return r.text(dst, maxBytes)
@@ -27,7 +27,7 @@ func (r *reader) textOrInteger(dst *string, maxBytes int) *FieldError {
 	return nil
 }
 
-// numberOrText is number for one that may stand in quotes.
+// numberOrText reads a number that may be quoted.
 func (r *reader) numberOrText(dst *int64, scale int) *FieldError {
 	if r.d.Next() != jx.String {
 		return r.number(dst, scale)
@@ -47,7 +47,7 @@ func (r *reader) numberOrText(dst *int64, scale int) *FieldError {
 	return nil
 }
 
-// action reads what a promotion tier gives. Some clients send the discount itself, which has a type.
+// action decodes a tier's action. Some clients send the bare discount, recognizable by its "type".
 func (g *generic) action(into *PromotionAction) *FieldError {
 	var wrapped, typed bool
 	err := g.r.d.rest().Capture(func(d *jx.Decoder) error {

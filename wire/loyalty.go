@@ -1,24 +1,24 @@
 package wire
 
-// LoyaltyCard is what a loyalty card has, in points. Points are no money: they have no
-// currency, and an order costs the same with them.
+// LoyaltyCard holds a loyalty card's points. Points have no currency and do not themselves change
+// an order's total.
 type LoyaltyCard struct {
-	// Points are all that the card was given, less what was taken off by hand; in a create
-	// only they count. In a redemption, a rollback or a verdict they are what it moves.
+	// Points is the total credited, less manual deductions, and the only field used on creation. In
+	// a redemption, rollback or validation it is the amount moved.
 	Points Opt[int64] `json:"points,omitzero"`
-	// Balance is what is left of them.
+	// Balance is the number of points remaining.
 	Balance Opt[int64] `json:"balance,omitzero"`
-	// LockedBalance is ours: what sessions have reserved of Balance. The rest is free.
+	// LockedBalance is the part of Balance reserved by sessions. Scrip extension.
 	LockedBalance Opt[int64] `json:"locked_balance,omitzero"`
-	// NextExpirationDate is the last day of the points that end next, in the time zone of the
-	// program, and NextExpirationPoints are how many these are. Absent: none of them end.
+	// NextExpirationDate is the last valid day, in the program's time zone, of the
+	// NextExpirationPoints that expire next. It is absent if none expire.
 	NextExpirationDate   string     `json:"next_expiration_date,omitempty"`
 	NextExpirationPoints Opt[int64] `json:"next_expiration_points,omitzero"`
-	// PendingPoints are those that are to come; see PendingPoints.
+	// PendingPoints counts points earned but not yet credited.
 	PendingPoints Opt[int64] `json:"pending_points,omitzero"`
-	// ExpiredPoints stand in a rollback: how many of the points had ended before they came back.
+	// ExpiredPoints counts, in a rollback, the refunded points that had already expired.
 	ExpiredPoints Opt[int64] `json:"expired_points,omitzero"`
-	// ExpirationRules are those of a program: when the points of its members end.
+	// ExpirationRules is a program's point expiration policy.
 	ExpirationRules *PointsExpiration `json:"expiration_rules,omitempty"`
 	// Debt is what later credits repay before they can be spent. It is absent without debt.
 	Debt int64 `json:"debt,omitempty"`
@@ -36,22 +36,22 @@ const (
 	RoundParticularMonth = "PARTICULAR_MONTH"
 )
 
-// PointsExpiration says when points end: some months after the day on which they came, or on a day
-// of the year.
+// PointsExpiration makes points expire some months after they are credited, or on a fixed day of
+// the year.
 type PointsExpiration struct {
 	PeriodType string `json:"period_type,omitempty" enum:"MONTH,FIXED_DAY_OF_YEAR"`
 	// PeriodValue is the number of months.
 	PeriodValue Opt[int64] `json:"period_value,omitzero"`
-	// RoundingType moves the day on to the end of its month, quarter, half or year, or of the next
-	// month that RoundingValue names, from 1 to 12.
+	// RoundingType extends the date to the end of its month, quarter, half-year or year, or of the
+	// next month RoundingValue (1 to 12).
 	RoundingType  string     `json:"rounding_type,omitempty" enum:"END_OF_MONTH,END_OF_QUARTER,END_OF_HALF_YEAR,END_OF_YEAR,PARTICULAR_MONTH"`
 	RoundingValue Opt[int64] `json:"rounding_value,omitzero"`
 	FixedMonth    Opt[int64] `json:"fixed_month,omitzero"`
 	FixedDay      Opt[int64] `json:"fixed_day,omitzero"`
 }
 
-// RewardUse says what to spend points of a loyalty card for. Either it names a reward, whose
-// price is the program's, or a number of points: then the caller decides what they are for.
+// RewardUse spends loyalty points, either on a reward at the program's price or as a plain number
+// whose purpose the caller decides.
 type RewardUse struct {
 	Points Opt[int64] `json:"points,omitzero"`
 	ID     string     `json:"id,omitempty"`
@@ -77,17 +77,17 @@ func (v *RewardUse) decode(r *reader) *FieldError {
 
 // PointsChange is the body of POST /v1/loyalties/members/{id}/balance.
 type PointsChange struct {
-	Points Opt[int64] `json:"points,omitzero" signed:"true"` // negative to take off
-	// ExpirationType says when added points end: as the program says, which is what absent means,
-	// or never, or with ExpirationDate. Of points that are taken off, those go first that end first.
+	Points Opt[int64] `json:"points,omitzero" signed:"true"` // negative to deduct
+	// ExpirationType sets when added points expire: by program rules (the default), never, or at
+	// ExpirationDate. Deductions take the earliest-expiring points first.
 	ExpirationType string `json:"expiration_type,omitempty" enum:"PROGRAM_RULES,NON_EXPIRING,CUSTOM_DATE"`
 	ExpirationDate Time   `json:"expiration_date,omitzero" day:"whole"`
-	// SourceID names the change: a second one with it is answered with the first.
+	// SourceID deduplicates the change: a repeat returns the first response.
 	SourceID string `json:"source_id,omitempty" max:"255"`
 	Reason   string `json:"reason,omitempty"`
 }
 
-// PointsChanged is its answer. Total and Balance are both what the card has afterwards.
+// PointsChanged is the response to a PointsChange. Total and Balance both hold the new balance.
 type PointsChanged struct {
 	Points        int64     `json:"points"`
 	Total         int64     `json:"total"`
@@ -96,7 +96,7 @@ type PointsChanged struct {
 	Object        string    `json:"object"` // balance
 	OperationType string    `json:"operation_type"`
 	RelatedObject ObjectRef `json:"related_object"`
-	// Replayed is ours: this answer repeats an earlier one, and nothing was changed.
+	// Replayed marks a replay of an earlier response; nothing changed. Scrip extension.
 	Replayed bool `json:"replayed,omitempty"`
 }
 
@@ -107,7 +107,7 @@ const (
 	PointsEndByDate    = "CUSTOM_DATE"
 )
 
-// PointsBucket is how many points of a card end at a time.
+// PointsBucket groups a card's points that expire together.
 type PointsBucket struct {
 	ID         string       `json:"id"`
 	VoucherID  string       `json:"voucher_id"`
@@ -116,12 +116,12 @@ type PointsBucket struct {
 	Status     string       `json:"status"` // ACTIVE or EXPIRED
 	// ExpiresAt is the last day on which the points can be spent, in the time zone of the program.
 	ExpiresAt string `json:"expires_at"`
-	// EndsAt is ours: the instant at which they are gone.
+	// EndsAt is the exact expiration time. Scrip extension.
 	EndsAt Time   `json:"ends_at"`
 	Object string `json:"object"` // loyalty_points_bucket
 }
 
-// BucketPoints are those of a PointsBucket.
+// BucketPoints is the point total of a PointsBucket.
 type BucketPoints struct {
 	Total int64 `json:"total_points"`
 }
@@ -132,13 +132,13 @@ const (
 	BucketExpired = "EXPIRED"
 )
 
-// IsSet reports rules that say something.
+// IsSet reports whether p is non-nil and non-empty.
 func (p *PointsExpiration) IsSet() bool { return p != nil && *p != PointsExpiration{} }
 
-// clear is what null means in an update: no rules from now on.
+// clear removes the rules, for null in an update.
 func (p *PointsExpiration) clear() { *p = PointsExpiration{} }
 
-// PendingPoints were earned by an order, and come to the card later.
+// PendingPoints are points earned by an order and credited later.
 type PendingPoints struct {
 	ID         string   `json:"id"`
 	VoucherID  string   `json:"voucher_id"`
@@ -146,15 +146,15 @@ type PendingPoints struct {
 	CustomerID Nullable `json:"customer_id"`
 	OrderID    Nullable `json:"order_id"`
 	Points     int64    `json:"points"`
-	// ActivatesAt is the day on which they come, in the time zone of the program.
+	// ActivatesAt is the activation date in the program's time zone.
 	ActivatesAt string `json:"activates_at"`
-	// ComesAt is ours: the instant at which they do.
+	// ComesAt is the exact activation time. Scrip extension.
 	ComesAt Time           `json:"comes_at"`
 	Details PendingDetails `json:"details"`
 	Object  string         `json:"object"` // pending_points
 }
 
-// PendingDetails say where PendingPoints come from.
+// PendingDetails identifies the source of PendingPoints.
 type PendingDetails struct {
 	Order       *OrderRef `json:"order,omitempty"`
 	EarningRule *IDRef    `json:"earning_rule,omitempty"`

@@ -9,14 +9,15 @@ const (
 	MappingCustom   = "CUSTOM"
 )
 
-// LoyaltyTier is a level of a program, with what its members earn and pay otherwise than others.
+// LoyaltyTier is a program level with its own earning rates and reward prices.
 type LoyaltyTier struct {
 	ID         string     `json:"id"`
 	Name       string     `json:"name"`
 	CampaignID string     `json:"campaign_id"`
 	Points     TierPoints `json:"points"`
-	Config     TierConfig `json:"config"` // Points once more
-	// EarningRules has a TierMapping by the id of each earning rule, Rewards by that of each reward or of its assignment.
+	Config     TierConfig `json:"config"` // repeats Points
+	// EarningRules maps earning rule IDs to a TierMapping. Rewards does so for reward or assignment
+	// IDs.
 	EarningRules Raw    `json:"earning_rules"`
 	Rewards      Raw    `json:"rewards"`
 	Metadata     Raw    `json:"metadata"`
@@ -24,7 +25,7 @@ type LoyaltyTier struct {
 	Object       string `json:"object"` // loyalty_tier
 }
 
-// TierPoints are those with which a member is in a tier, both bounds included. Without To there is no upper one.
+// TierPoints is a tier's inclusive point range. An absent To is unbounded.
 type TierPoints struct {
 	From Opt[int64] `json:"from,omitzero"`
 	To   Opt[int64] `json:"to,omitzero"`
@@ -35,7 +36,7 @@ type TierConfig struct {
 	Points TierPoints `json:"points"`
 }
 
-// TierMapping says what becomes of points in a tier: so many times as much, or a number of its own.
+// TierMapping multiplies or overrides points in a tier.
 type TierMapping struct {
 	Type       string       `json:"type,omitempty" enum:"MULTIPLY,CUSTOM"`
 	Multiplier Opt[Decimal] `json:"multiplier,omitzero"`
@@ -62,7 +63,7 @@ const (
 	TierEndsWithNext   = "END_OF_NEXT_PERIOD"
 )
 
-// TiersExpiration says by which points members of a program reach its tiers, and for how long they keep them.
+// TiersExpiration defines how members qualify for tiers and how long they keep them.
 type TiersExpiration struct {
 	QualificationType   string     `json:"qualification_type,omitempty" enum:"BALANCE,POINTS_IN_PERIOD"`
 	QualificationPeriod string     `json:"qualification_period,omitempty" enum:"MONTH,QUARTER,HALF_YEAR,YEAR"`
@@ -70,20 +71,20 @@ type TiersExpiration struct {
 	ExpirationDate      *TierEnd   `json:"expiration_date,omitempty"`
 }
 
-// TierStart says when a tier begins.
+// TierStart defines when a tier starts.
 type TierStart struct {
 	Type string `json:"type,omitempty" enum:"IMMEDIATE" later:"NEXT_PERIOD"`
 }
 
-// TierEnd says when a tier ends. Extend is an ISO 8601 duration that is added, and Rounding follows it.
+// TierEnd defines when a tier expires. The ISO 8601 duration Extend is added before Rounding.
 type TierEnd struct {
 	Type     string        `json:"type,omitempty" enum:"BALANCE_DROP,CUSTOM,END_OF_PERIOD,END_OF_NEXT_PERIOD"`
 	Extend   string        `json:"extend,omitempty" max:"64"`
 	Rounding *TierRounding `json:"rounding,omitempty"`
 }
 
-// TierRounding moves the end of a tier to that of its month, quarter, half or year; with CUSTOM to that of the next
-// month that Value names, from 0 for January.
+// TierRounding extends a tier to the end of the month, quarter, half-year or year or, with CUSTOM,
+// of the next month Value (0 is January).
 type TierRounding struct {
 	Type     string     `json:"type,omitempty" enum:"MONTH,QUARTER,HALF_YEAR,YEAR,CUSTOM"`
 	Strategy string     `json:"strategy,omitempty" enum:"END" later:"START"`

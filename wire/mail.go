@@ -1,6 +1,6 @@
 package wire
 
-// Mail is one that waits to be sent, or was given up. Ours.
+// Mail is a queued or abandoned email. Scrip extension.
 type Mail struct {
 	ID       string `json:"id"`
 	To       string `json:"to"`
@@ -9,34 +9,34 @@ type Mail struct {
 	// State is waiting, given_up or shown.
 	State string `json:"state"`
 	Tries int    `json:"tries"`
-	Error string `json:"error,omitempty"` // of the last try
-	// NextAt is when it is tried, and EndsAt when it is given up.
+	Error string `json:"error,omitempty"` // from the last attempt
+	// NextAt is the next attempt, and EndsAt the delivery deadline.
 	NextAt Time `json:"next_at,omitzero"`
 	EndsAt Time `json:"ends_at,omitzero"`
-	// Subject and Text are those of a demo, which shows mails and sends none.
+	// Subject and Text are set in demo mode, which displays emails instead of sending them.
 	Subject   string `json:"subject,omitempty"`
 	Text      string `json:"text,omitempty"`
 	CreatedAt Time   `json:"created_at"`
 	Object    string `json:"object"` // mail
 }
 
-// States of a mail.
+// Values of Mail.State.
 const (
 	MailWaiting = "waiting"
 	MailGivenUp = "given_up"
 	MailShown   = "shown"
 )
 
-// MailText is what a mail says in a language. Ours.
+// MailText is an email template in one language. Scrip extension.
 type MailText struct {
-	ID       string `json:"id"` // the template, a point and the language
+	ID       string `json:"id"` // "template.language"
 	Template string `json:"template"`
 	Language string `json:"language"`
 	Subject  string `json:"subject"`
 	Body     string `json:"body"`
-	// Own: the project has it instead of the text that comes with Scrip.
+	// Own reports whether the project overrides the built-in text.
 	Own bool `json:"own"`
-	// Fields may stand in the text, in braces. The body needs the field Needs.
+	// Fields lists the {placeholders} available. The body must contain Needs.
 	Fields []string `json:"fields"`
 	Needs  string   `json:"needs"`
 	Object string   `json:"object"` // mail_text

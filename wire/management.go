@@ -1,6 +1,6 @@
 package wire
 
-// ManagedProject is a project as clients of Voucherify manage it.
+// ManagedProject is a project in Voucherify's management API.
 type ManagedProject struct {
 	ID                          string   `json:"id"`
 	Name                        string   `json:"name"`
@@ -13,23 +13,23 @@ type ManagedProject struct {
 	ClientCreateCustomerEnabled bool     `json:"client_create_customer_enabled"`
 	ClientLoyaltyEventsEnabled  bool     `json:"client_loyalty_events_enabled"`
 	CreatedAt                   Time     `json:"created_at"`
-	// Defaults is ours, see Project.
+	// Defaults is as in Project. Scrip extension.
 	Defaults string `json:"defaults"`
-	// ServerSideKey is its first ADMIN key, and is in the answer that made the project.
+	// ServerSideKey is the first ADMIN key, returned on creation.
 	ServerSideKey *KeyPair `json:"server_side_key,omitempty"`
 }
 
-// KeyPair is what a program sends with each request.
+// KeyPair holds API credentials.
 type KeyPair struct {
 	AppID    string `json:"app_id"`
 	AppToken string `json:"app_token"`
 }
 
-// ManagedProjectPut makes a project, or changes what it has.
+// ManagedProjectPut creates or updates a project.
 type ManagedProjectPut struct {
 	Name     string      `json:"name,omitempty" max:"255"`
 	Timezone Opt[string] `json:"timezone,omitzero" max:"64"`
-	// Currency and CaseSensitiveCodes are fixed when the project is made.
+	// Currency and CaseSensitiveCodes are immutable after creation.
 	Currency                    string        `json:"currency,omitempty" check:"currency"`
 	CaseSensitiveCodes          Opt[bool]     `json:"case_sensitive_codes,omitzero"`
 	ClientTrustedDomains        Opt[[]string] `json:"client_trusted_domains,omitzero" max:"255"`
@@ -37,18 +37,19 @@ type ManagedProjectPut struct {
 	ClientPublishEnabled        Opt[bool]     `json:"client_publish_enabled,omitzero"`
 	ClientCreateCustomerEnabled Opt[bool]     `json:"client_create_customer_enabled,omitzero"`
 	ClientLoyaltyEventsEnabled  Opt[bool]     `json:"client_loyalty_events_enabled,omitzero"`
-	// Defaults is ours, see Project. A new project without it has those of the first project.
+	// Defaults is as in Project. A new project inherits the first project's by default. Scrip
+	// extension.
 	Defaults string `json:"defaults,omitempty" enum:"scrip,voucherify"`
 }
 
-// ManagedUser is a member of the team as clients of Voucherify manage it.
+// ManagedUser is a team member in Voucherify's management API.
 type ManagedUser struct {
 	ID        string `json:"id"`
 	Login     string `json:"login"`
 	Email     string `json:"email"`
 	FirstName string `json:"first_name"`
 	LastName  string `json:"last_name"`
-	// Projects has the role in each project, by the project's id.
+	// Projects maps project IDs to roles.
 	Projects map[string]string `json:"projects"`
 	IsOwner  bool              `json:"is_owner"`
 }
@@ -67,7 +68,7 @@ type ManagedUserPut struct {
 	Role string `json:"role"`
 }
 
-// ManagedStacking is how the codes of a project combine. There is one for each project.
+// ManagedStacking holds a project's single set of stacking rules.
 type ManagedStacking struct {
 	ID string `json:"id"`
 	StackingRules

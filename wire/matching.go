@@ -1,6 +1,6 @@
 package wire
 
-// CodeFields are what one request changes of many codes.
+// CodeFields holds the fields that a bulk update can change.
 type CodeFields struct {
 	Active         Opt[bool]           `json:"active,omitzero"`
 	StartDate      Opt[Time]           `json:"start_date,omitzero" null:"keep" day:"whole"`
@@ -11,25 +11,26 @@ type CodeFields struct {
 // MatchingChange is the body of POST /v1/vouchers/bulk/preview and of POST /v1/vouchers/bulk/matching:
 // one change for all codes that match.
 type MatchingChange struct {
-	// Filters, Search and CampaignID are those of the list of codes.
+	// Filters, Search and CampaignID work as when listing codes.
 	Filters    Raw    `json:"filters,omitempty"`
 	Search     string `json:"search,omitempty" max:"255"`
 	CampaignID string `json:"campaign_id,omitempty" max:"255"`
-	// All says that all codes of the project are meant. Nothing that was left out does.
+	// All selects every code in the project. Omitting the filters does not.
 	All bool `json:"all,omitempty"`
-	// Either Change or Delete says what becomes of them.
+	// Set either Change or Delete.
 	Change CodeFields `json:"change,omitzero"`
 	Delete bool       `json:"delete,omitempty"`
-	// Selection is that of a preview: the request is refused when other codes match by now.
+	// Selection is the token from a preview. The request is rejected if the matching set has
+	// changed.
 	Selection string `json:"selection,omitempty" max:"255"`
 }
 
-// MatchingPreview says what a change of all codes that match would do.
+// MatchingPreview describes the effect of a MatchingChange.
 type MatchingPreview struct {
 	Matched int64 `json:"matched"`
-	// Changed are those of them that are not so already.
+	// Changed counts the matched codes that would change.
 	Changed int64 `json:"changed"`
-	// WithBalance are those of the changed that are cards with something on them.
+	// WithBalance counts the cards among those that have a balance.
 	WithBalance int64  `json:"with_balance"`
 	Selection   string `json:"selection"`
 	Object      string `json:"object"` // matching_preview

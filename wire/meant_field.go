@@ -5,13 +5,12 @@ import (
 	"strings"
 )
 
-// Whoever names a limit or an end as a column of a file, or as another program does, is shown
-// what to write in JSON.
+// Suggestions for JSON fields that use a CSV column name or another system's name.
 
-// termsInVoucher reports the types whose codes have their terms in a field voucher.
+// termsInVoucher reports whether a request type nests its code terms under "voucher".
 func termsInVoucher(of string) bool { return of == "CampaignCreate" || of == "CampaignUpdate" }
 
-// meantField names the field that says what a column does, as a question, and an example of it.
+// meantField completes "did you mean" with the field for column, and an example.
 func meantField(of, column string, value []byte) string {
 	said := string(value)
 	switch column {
@@ -41,7 +40,7 @@ func meantField(of, column string, value []byte) string {
 	}
 	if termsInVoucher(of) && len(path) > 1 {
 		if path = append([]string{"voucher"}, path...); path[1] == "gift" {
-			path[2] = "amount" // what each new card has
+			path[2] = "amount" // initial value of each card
 		}
 	}
 	field := strings.Join(path, ".") + "?"
@@ -54,7 +53,7 @@ func meantField(of, column string, value []byte) string {
 	return field + " Write " + said + "."
 }
 
-// fieldOf is where a voucher has what a column says.
+// fieldOf returns the voucher field path for a column.
 func fieldOf(column string) string {
 	switch column {
 	case "voucher_type":

@@ -2,11 +2,10 @@ package wire
 
 import "strings"
 
-// Members is an object in JSON, taken apart at its top, for who asks it for several of its
-// members. Its values are pieces of what it was given.
+// Members indexes the top level of a JSON object for repeated lookups. Values alias the input.
 type Members struct{ list []member }
 
-// Read takes a well-formed object apart. Another value has no members.
+// Read indexes a well-formed object. Other values have no members.
 func (m *Members) Read(object []byte) {
 	m.list = m.list[:0]
 	if len(object) > 0 && object[0] == '{' {
@@ -14,7 +13,7 @@ func (m *Members) Read(object []byte) {
 	}
 }
 
-// At returns the value at a path, as in "gift.balance", or nil. A key may have points itself.
+// At returns the value at a path such as "gift.balance", or nil. Keys may contain dots.
 func (m *Members) At(path string) []byte { return at(m.list, path) }
 
 func at(list []member, path string) []byte {
@@ -33,8 +32,8 @@ func at(list []member, path string) []byte {
 	return nil
 }
 
-// AppendObject appends an object of this package as answers show it.
+// AppendObject appends the response encoding of v.
 func AppendObject(dst []byte, v any) ([]byte, error) { return appendElement(dst, v) }
 
-// AppendText appends a text in JSON.
+// AppendText appends text as a JSON string.
 func AppendText(dst []byte, text string) []byte { return appendString(dst, text) }

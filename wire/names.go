@@ -8,20 +8,19 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// meaning is what the name of a field or a column says that the reference does not have.
+// meaning is the interpretation of an undocumented field or column name.
 type meaning struct {
-	name string // what it is called here; "" if no table has it
-	// limits: words of the name say that it limits, ends or spends a code, or is for somebody
-	// or something alone; zeros: a zero in it says so, too.
+	name string // canonical name, or ""
+	// limits reports that the name suggests a restriction, expiration or usage. zeros reports that
+	// a value of 0 is significant.
 	limits, zeros bool
-	id            bool // it is the id of something
+	id            bool // the name denotes an ID
 }
 
-// meaningOf asks the table of names for an object of a type. Only the names of codes are
-// judged by their words.
+// meaningOf looks up an alias for an object type. Word heuristics apply only to codes.
 func meaningOf(object, name string) (m meaning) { return meaningThen(object, name, false) }
 
-// meaningThen is meaningOf with the names of an earlier version alone.
+// meaningThen is meaningOf, optionally limited to the first release's names.
 func meaningThen(object, name string, early bool) (m meaning) {
 	folded := foldName(name)
 	if object != ofCode {
@@ -47,11 +46,10 @@ func meaningThen(object, name string, early bool) (m meaning) {
 	return m
 }
 
-// limits judges a name by its words.
 func limits(folded string, said []string) (yes, zeros bool) {
 	yes = hasWord(vocabulary.LimitingNames, folded)
 	if len(said) > 0 && said[0] == "id" {
-		return yes, false // of something else
+		return yes, false // an ID of another object
 	}
 	for _, word := range said {
 		yes = yes || hasWord(vocabulary.LimitingWords, word)
@@ -60,7 +58,7 @@ func limits(folded string, said []string) (yes, zeros bool) {
 	return yes, zeros
 }
 
-// spends reports a name of what a card or a code has left, or of what was used of it.
+// spends reports whether name suggests a remaining or used quantity.
 func spends(name string) (yes bool) {
 	for _, word := range words(name) {
 		if hasWord(vocabulary.TermsWords, word) {
@@ -71,8 +69,7 @@ func spends(name string) (yes bool) {
 	return yes
 }
 
-// misspeltColumn returns the column that a name was probably meant for, of those that weigh;
-// "" for a name of its own.
+// misspeltColumn returns the significant column that name probably misspells, or "".
 func misspeltColumn(name string) string {
 	folded := foldName(name)
 	for _, c := range vocabulary.Codes {
@@ -89,7 +86,7 @@ func misspeltColumn(name string) string {
 	return ""
 }
 
-// misspelt returns the index of the weighty field that key is nearly, or -1.
+// misspelt returns the index of the significant field that key nearly matches, or -1.
 func (f fieldNames) misspelt(key []byte) int {
 	for i, name := range f {
 		if far := len(key) - len(name); far > nearBytesMax || far < -nearBytesMax || !slices.Contains(weighty, name) {
@@ -102,12 +99,12 @@ func (f fieldNames) misspelt(key []byte) int {
 	return -1
 }
 
-// nearBytesMax is how much longer or shorter a near miss may be: the mistakes that slip allows in
-// the longest name, and the signs between its words.
+// nearBytesMax limits a near miss's length difference: the typos allowed in the longest name, plus
+// separators.
 const nearBytesMax = 12
 
-// IsNear reports a name that is not known, but for its case, the signs between its words, a slip of
-// the fingers, or that it is another word for a trial.
+// IsNear reports whether got differs from known only by case, separators or a typo, or is an alias
+// of "dry".
 func IsNear(got, known string) bool {
 	if got == known || slices.Contains(documented, got) {
 		return false
@@ -116,7 +113,7 @@ func IsNear(got, known string) bool {
 	return folded == want || slip(folded, want) || known == "dry" && hasWord(alsoDry, folded)
 }
 
-// meaningOfColumn is meaningThen for a column, which people also name without accents.
+// meaningOfColumn is like meaningThen but also ignores accents.
 func meaningOfColumn(header string, early bool) meaning {
 	m := meaningThen(ofCode, header, early)
 	if m.name == "" && !early {
@@ -125,7 +122,7 @@ func meaningOfColumn(header string, early bool) meaning {
 	return m
 }
 
-// spelledElse is the column whose name in the table is the same but for its accents; "" for none.
+// spelledElse returns the column that matches ignoring accents, or "".
 func spelledElse(folded string) string {
 	for _, c := range vocabulary.Codes {
 		if folded != "" && isName(c.Names, folded) {
@@ -135,7 +132,7 @@ func spelledElse(folded string) string {
 	return ""
 }
 
-// The names by which this package asks package vocabulary.
+// Shorthands for packages vocabulary and spelling.
 func hasWord(list, word string) bool  { return vocabulary.Has(list, word) }
 func isName(list, folded string) bool { return vocabulary.IsName(list, folded) }
 func foldName(name string) string     { return spelling.Fold(name) }

@@ -1,27 +1,26 @@
 package wire
 
-// nameRow is a field that means something, and what others call the same.
+// nameRow lists a field's aliases.
 type nameRow struct {
-	name string // as the docs have it
+	name string // documented name
 	also string // other names, folded by foldName
 }
 
-// ofCode is what meaningOf takes for the fields of vouchers and campaigns. They have the names of the columns of a file, which
-// stand in package vocabulary. A new column has its section there, and its meaning in setterOf (csv_columns.go).
+// ofCode selects voucher and campaign fields in meaningOf. They share the column names in package
+// vocabulary. A new column needs a section there and a case in setterOf (csv_columns.go).
 const ofCode = "code"
 
-// weighingColumns are those that limit, end, lock, spend or discount: what is nearly their name is refused, and not kept as metadata.
+// weighingColumns lists columns that limit, expire, lock, spend or discount. Near misses are
+// rejected rather than imported as metadata.
 const weighingColumns = " code voucher_type value discount_type discount_amount_limit discount_unit_type discount_unit_effect gift_amount gift_balance " +
 	"loyalty_points loyalty_balance currency holder_id holder_only start_date expiration_date active redemption_quantity " +
 	"redemption_per_customer redeemed_quantity redeemed_amount redeemed_points spent minimum_order_amount maximum_order_amount " +
 	"with_products without_products applicable_to only_emails first_order validation_rules "
 
-// otherNames is the table of what fields are called elsewhere, by the type of the object
-// that has them; meaningOf asks it. A field that limits, ends, spends or discounts is not
-// ignored because of its name: a code would never end, and where 10.00 of a card are to be given back, all
-// 40.00 would be.
+// otherNames maps object types to field aliases for meaningOf. Ignoring these would be costly: a
+// code might never expire, or a partial refund become a full one.
 //
-// For a name that is missing here, add it to the row of its field.
+// Add missing aliases to their field's row.
 var otherNames = map[string][]nameRow{
 	"Order": {{name: "amount", also: "total totalamount totalprice ordertotal orderamount grandtotal subtotal"}},
 	"RedeemRequest": {
@@ -61,13 +60,12 @@ var otherNames = map[string][]nameRow{
 	},
 }
 
-// alsoDry are other names of dry, wherever it stands: who tries out must not redeem.
+// alsoDry lists aliases of "dry" in any object, so that an intended dry run never redeems.
 const alsoDry = "dryrun isdry simulate simulated simulation preview whatif validateonly testrun"
 
-// weighty are the fields that limit, end, lock, spend or discount, in whatever object they
-// stand. A name that is nearly one of them is refused: passed over, a campaign has no limit, or a
-// code is used up without its discount. Other unknown names are ignored, since clients send
-// whole objects back.
+// weighty lists fields that limit, expire, lock, spend or discount, in any object. Near misses are
+// rejected, since ignoring one could drop a limit or consume a code without its discount. Other
+// unknown names are ignored because clients echo whole objects.
 var weighty = fieldNames{
 	"redeemables", "order", "customer", "options", "session", "identifiers", "dry", "now", "gift", "reward",
 	"credits", "points", "amount", "currency", "items", "application_mode", "ttl", "ttl_unit", "source_id",
@@ -86,7 +84,7 @@ var weighty = fieldNames{
 	"category_hierarchy",
 }
 
-// documented are names of theirs that are near a weighty one and mean something else.
+// documented lists valid Voucherify fields that would otherwise be near misses.
 var documented = fieldNames{
 	"$active", "applicable_redeemables_category_limits", "campaigns", "campaigns_id", "customers",
 	"discounted_amount", "identified", "inapplicable_to", "orders", "redeemable", "redeemable_id", "redemption",

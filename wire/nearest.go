@@ -2,8 +2,7 @@ package wire
 
 import "strings"
 
-// unknownValue refuses a value outside a set and names the nearest member, when
-// one is near enough to be a slip of the fingers.
+// unknownValue returns an enum error that suggests the nearest value, if any.
 func unknownValue(got string, values []string) *FieldError {
 	shown := got
 	if len(shown) > 40 {
@@ -15,8 +14,8 @@ func unknownValue(got string, values []string) *FieldError {
 	return fieldErr(KeyInvalidPayload, "", "has the unknown value %q; valid values: %s", shown, strings.Join(values, ", "))
 }
 
-// Nearest returns the value that got was probably meant to be: the one with the
-// smallest edit distance, if that is at most half of its length; otherwise "". Case and the difference of '-', '_' and ' ' are free.
+// Nearest returns the value closest to got by edit distance, or "" if that exceeds half the value's
+// length. It ignores case and treats '-', '_' and ' ' as equal.
 func Nearest(got string, values []string) string {
 	const longest = 64 // the distance takes quadratic time; no value is longer
 	if len(got) > longest {
@@ -34,14 +33,14 @@ func Nearest(got string, values []string) string {
 			best, bestDistance = v, d
 		}
 	}
-	if begun > 1 && bestDistance > 2 { // several begin like it: a list of all says more than a guess
+	if begun > 1 && bestDistance > 2 { // ambiguous prefix: listing all values is more useful
 		return ""
 	}
 	return best
 }
 
-// slip reports that a name was probably meant to be another, known one: one letter in five
-// is wrong at most, and two neighbours that changed places are one mistake.
+// slip reports whether got is a likely typo of known: at most one edit per five letters, or one
+// transposition.
 func slip(got, known string) bool {
 	if got == known || len(known) < 5 || len(got) > 2*len(known) {
 		return false

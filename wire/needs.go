@@ -1,50 +1,53 @@
 package wire
 
-// Lacks is what a request would need for a code that was refused.
+// Lacks lists the unmet requirements of a declined code.
 type Lacks struct {
-	// NotYet: nothing else is known to stand in the way, so the same customer gets the code with another cart.
+	// NotYet reports that no other obstacle is known, so the customer could qualify with a
+	// different cart.
 	NotYet bool   `json:"not_yet"`
 	Needs  []Need `json:"needs"`
 }
 
-// Need is one thing that a code asks of a sale. Amounts are in minor units of the order's currency.
+// Need is one requirement of a code. Amounts are in minor units of the order's currency.
 type Need struct {
 	Kind string `json:"kind" enum:"order,amount,quantity,item,no_item,only_items,shipping,customer,first_order,other"`
-	// Of is the goods that count, and Except those that do not. Without both, all count.
+	// Of and Except include and exclude items. If both are empty, all items count.
 	Of     []NamedGoods `json:"of,omitempty"`
 	Except []NamedGoods `json:"except,omitempty"`
-	// Least and Most bound an amount or a quantity.
+	// Least and Most are the minimum and maximum amount or quantity.
 	Least Opt[int64] `json:"least,omitzero"`
 	Most  Opt[int64] `json:"most,omitzero"`
-	// Actual is what the order has, and Missing how much more it needs. Both are absent where the order does not say.
+	// Actual is the order's value and Missing the shortfall. Both are absent if unknown.
 	Actual  Opt[int64] `json:"actual,omitzero"`
 	Missing Opt[int64] `json:"missing,omitzero"`
-	// Message is the rule's own, if it has one.
+	// Message is the rule's custom message, if any.
 	Message string `json:"message,omitempty"`
 }
 
 // Values of Need.Kind.
 const (
 	NeedOrder      = "order"       // an order with an amount
-	NeedAmount     = "amount"      // of the goods
-	NeedQuantity   = "quantity"    // of the goods
-	NeedItem       = "item"        // one of the goods
-	NeedNoItem     = "no_item"     // none of the goods
-	NeedOnlyItems  = "only_items"  // nothing but the goods
+	NeedAmount     = "amount"      // amount of the items
+	NeedQuantity   = "quantity"    // quantity of the items
+	NeedItem       = "item"        // one of the items
+	NeedNoItem     = "no_item"     // none of the items
+	NeedOnlyItems  = "only_items"  // only the items
 	NeedShipping   = "shipping"    // a line for shipping
-	NeedCustomer   = "customer"    // somebody who is named
+	NeedCustomer   = "customer"    // an identified customer
 	NeedFirstOrder = "first_order" // a customer who has not ordered before
-	NeedOther      = "other"       // a condition that has none of these shapes
+	NeedOther      = "other"       // any other condition
 )
 
-// NamedGoods is a product, a SKU or a collection. What the catalog does not know has the name by which the offer calls it.
+// NamedGoods is a product, SKU or collection. If it is not in the catalog, Name is the offer's
+// reference.
 type NamedGoods struct {
 	Object string `json:"object" enum:"product,sku,products_collection"`
 	ID     string `json:"id"`
 	Name   string `json:"name"`
 }
 
-// Terms say what a code gives, what it is for and what it needs, whether the request has that or not.
+// Terms describes a code's discount, targets and requirements, whether or not the request meets
+// them.
 type Terms struct {
 	Campaign       string       `json:"campaign,omitempty"`
 	Discount       *Discount    `json:"discount,omitempty"`
@@ -52,17 +55,17 @@ type Terms struct {
 	NotFor         []NamedGoods `json:"not_for,omitempty"`
 	Needs          []Need       `json:"needs,omitempty"`
 	ExpirationDate Time         `json:"expiration_date,omitzero"`
-	// Branches are the names of those in which it holds; absent means everywhere.
+	// Branches names the stores where the code is valid. Absent means all.
 	Branches []string `json:"branches,omitempty"`
-	// Collections say, on a customer's page, what is in those that For and Needs name.
+	// Collections previews the collections in For and Needs, for the customer portal.
 	Collections []CollectionNames `json:"collections,omitempty"`
-	// Limits are, on a customer's page, those of the campaign and of its rules.
+	// Limits lists campaign and rule limits, for the customer portal.
 	Limits []TermsLimit `json:"limits,omitempty"`
-	// Units are what it gives for free, and to how many articles it is limited.
+	// Units lists free units and quantity caps.
 	Units []TermsUnits `json:"units,omitempty"`
 }
 
-// TermsUnits counts articles of some goods, or of all that the code is for.
+// TermsUnits is a unit count for Of, or for all of the code's targets.
 type TermsUnits struct {
 	Kind  string       `json:"kind" enum:"free,most,most_of_each,cheapest,dearest,repeat"`
 	Count int64        `json:"count,omitempty"`
@@ -72,35 +75,37 @@ type TermsUnits struct {
 // Values of TermsUnits.Kind.
 const (
 	UnitsFree       = "free"
-	UnitsMost       = "most"         // so many are discounted
-	UnitsMostOfEach = "most_of_each" // so many of each line
+	UnitsMost       = "most"         // maximum discounted units
+	UnitsMostOfEach = "most_of_each" // maximum per line
 	UnitsCheapest   = "cheapest"     // only the product with the lowest price
 	UnitsDearest    = "dearest"
-	UnitsRepeat     = "repeat" // the others hold for each purchase that the code needs, so many times in an order
+	UnitsRepeat     = "repeat" // how often per order the other counts apply, once per qualifying purchase
 )
 
-// TermsLimit is a limit as a customer reads it.
+// TermsLimit is a limit as shown to a customer.
 type TermsLimit struct {
 	Scope   string `json:"scope"`
 	Measure string `json:"measure" enum:"redemptions,discount_amount,gift_amount,order_amount"`
 	Period  string `json:"period,omitempty"`
-	// Most and Left of a campaign or a branch are the shop's own business, unless they are below what is on her card.
+	// Most and Left are hidden for campaign and store limits, unless below the customer's card
+	// balance.
 	Most Opt[int64] `json:"most,omitzero"`
-	// Left is there once something of it is taken.
+	// Left is set once the limit is partly used.
 	Left Opt[int64] `json:"left,omitzero"`
 }
 
-// CollectionNames are the first goods of a collection that lists them, by their names, and how many More it has.
+// CollectionNames names the first items of a static collection. More counts the rest.
 type CollectionNames struct {
 	Name  string   `json:"name"`
 	Goods []string `json:"goods"`
 	More  int64    `json:"more,omitempty"`
 }
 
-// Source ids of lines for which no product is named.
+// Source IDs for order lines without a specific product.
 const (
-	// SourceOfCollection, with the id or the name of a collection behind it, is something of that collection, and of no other.
+	// SourceOfCollection, followed by a collection ID or name, denotes an item in only that
+	// collection.
 	SourceOfCollection = "scrip:collection:"
-	// SourceOther is something of no collection.
+	// SourceOther denotes an item in no collection.
 	SourceOther = "scrip:other"
 )

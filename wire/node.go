@@ -1,28 +1,29 @@
 package wire
 
-// Node is a server that answers the API, as those see it who run it. Ours.
+// Node is the operational status of a server. Scrip extension.
 type Node struct {
 	Name string `json:"name"`
-	// State is where it stands in its cluster: member, no_vote, joining, draining, drained or leaving.
+	// State is member, no_vote, joining, draining, drained or leaving.
 	State string `json:"state"`
-	// Reached says whether it answers the others. What it says of itself stands below.
+	// Reached reports whether peers can reach the node. The fields below are self-reported.
 	Reached bool `json:"reached"`
-	// Ready says whether it takes requests, and Reasons why not.
+	// Ready reports whether the node accepts requests. Reasons explains why not.
 	Ready         bool     `json:"ready"`
 	Reasons       []string `json:"reasons"`
 	Version       string   `json:"version,omitempty"`
 	DiskFreeBytes int64    `json:"disk_free_bytes,omitempty"`
-	// DiskLow: its disk is almost full.
+	// DiskLow reports that the disk is almost full.
 	DiskLow bool `json:"disk_low,omitempty"`
-	// Refuses is why it refuses changes for want of room, redemptions among them; absent while it does not.
+	// Refuses is set to the reason while the node rejects writes, including redemptions, for lack
+	// of capacity.
 	Refuses string `json:"refuses,omitempty"`
-	// CertificateEnds is when other nodes no longer let it in.
+	// CertificateEnds is when the node's cluster certificate expires.
 	CertificateEnds Time `json:"certificate_ends,omitzero"`
-	// Leads reports a node that decides for others.
+	// Leads reports whether the node is a leader.
 	Leads bool `json:"leads"`
-	// Needed is why it must not be stopped now; absent when it may.
+	// Needed explains why the node cannot be stopped safely, if so.
 	Needed string `json:"needed,omitempty"`
 	Object string `json:"object"` // node
-	// BackupFails: it keeps the backup, and its last attempt or the last check has failed.
+	// BackupFails reports that the node runs backups and the last attempt or check failed.
 	BackupFails bool `json:"backup_fails,omitempty"`
 }

@@ -2,12 +2,10 @@ package wire
 
 import "fmt"
 
-// notBuilt lists, for each request type, Voucherify's fields that would
-// restrict, lock or discount and that this version does not carry out (W4), and ours
-// that other requests have and that would keep this one from being carried out. A
-// value that asks for nothing (null, false, 0, "", [], {}) is let through: SDKs
-// send those for fields that nobody set. Building a feature ends with taking
-// its row out.
+// notBuilt lists, per request type, fields that must not be ignored (W4): unsupported Voucherify
+// fields that restrict, lock or discount, and Scrip fields that belong to other requests. Empty
+// values (null, false, 0, "", [], {}) pass, since SDKs send them for unset fields. Remove an entry
+// when its feature is implemented.
 var notBuilt = map[string]fieldNames{
 	"RewardUse":      {"assignment_id"},
 	"RewardPut":      {"stock"},
@@ -58,7 +56,7 @@ var (
 	}
 )
 
-// withFormulas are fields, each with the one that says the same by a formula.
+// withFormulas returns each name and its "_formula" variant.
 func withFormulas(names ...string) (all fieldNames) {
 	for _, name := range names {
 		all = append(all, name, name+"_formula")
@@ -70,8 +68,7 @@ func notSupported(field, format string, args ...any) *FieldError {
 	return fieldErr(KeyNotSupported, field, "%s", fmt.Sprintf(format, args...))
 }
 
-// unbuilt reads the value of a field of the table and refuses it unless it asks
-// for nothing.
+// unbuilt consumes an unsupported field and rejects it unless its value is empty.
 func (r *reader) unbuilt(of, field string) *FieldError {
 	r.d.Next()
 	v, err := r.d.Raw()
@@ -87,7 +84,7 @@ func (r *reader) unbuilt(of, field string) *FieldError {
 	return notSupported("", "is not supported by this version and cannot be ignored")
 }
 
-// rightPlace says where a field belongs that other objects than one of this type have.
+// rightPlace returns a hint for a field that belongs in another object.
 func rightPlace(of, field string) string {
 	inVoucher := termsInVoucher(of)
 	switch field {
@@ -115,7 +112,7 @@ func rightPlace(of, field string) string {
 	return ""
 }
 
-// asksNothing compares with the neutral values, white space inside apart.
+// asksNothing reports whether v is null, false, 0, "", [] or {}.
 func asksNothing(v []byte) bool {
 	if len(v) > 0 && (v[0] == '[' || v[0] == '{') {
 		for _, c := range v[1 : len(v)-1] {

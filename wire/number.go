@@ -14,8 +14,8 @@ var (
 	errTooLarge   = errors.New("must be between -9007199254740991 and 9007199254740991")
 )
 
-// parseInt reads a JSON number with so many decimals as an exact integer of the last
-// one (W2), and says what is wrong in words for the caller.
+// parseInt parses a JSON number as an exact integer scaled by 10^decimals (W2). Its errors are
+// user-facing.
 func parseInt(lit []byte, decimals int) (int64, error) {
 	if decimals == 0 && len(lit) <= 15 {
 		if v, ok := plainDigits(lit); ok {
@@ -34,7 +34,7 @@ func parseInt(lit []byte, decimals int) (int64, error) {
 	return 0, errNotInteger
 }
 
-// plainDigits reads -?[0-9]{1,15}, the form of nearly every number there is.
+// plainDigits is the fast path for -?[0-9]{1,15}.
 func plainDigits(lit []byte) (int64, bool) {
 	digits, negative := lit, false
 	if len(lit) > 0 && lit[0] == '-' {

@@ -1,17 +1,18 @@
 package wire
 
-// OAuthToken is the answer of POST /v1/oauth/token.
+// OAuthToken is the response to POST /v1/oauth/token.
 type OAuthToken struct {
 	AccessToken string `json:"access_token"`
 	TokenType   string `json:"token_type"` // Bearer
 	// ExpiresIn is in seconds.
 	ExpiresIn int64  `json:"expires_in"`
-	ExpiresAt int64  `json:"expires_at"` // seconds since 1970
+	ExpiresAt int64  `json:"expires_at"` // Unix seconds
 	ClientID  string `json:"client_id"`  // the application id of the key
 	Scope     string `json:"scope,omitempty"`
 }
 
-// OAuthTokenState is the answer of POST /v1/oauth/introspect. Of a token that is not active it says nothing else.
+// OAuthTokenState is the response to POST /v1/oauth/introspect. For an inactive token, only Active
+// is present.
 type OAuthTokenState struct {
 	Active      bool   `json:"active"`
 	AccessToken string `json:"access_token,omitempty"`
@@ -22,24 +23,22 @@ type OAuthTokenState struct {
 	Scope       string `json:"scope,omitempty"`
 }
 
-// OAuthError is the answer to a token request that is refused, in the shape of
-// RFC 6749 section 5.2, with this API's fields beside it.
+// OAuthError is a token error in the format of RFC 6749 section 5.2, plus the fields of Error.
 type OAuthError struct {
 	Reason      string `json:"error"`
 	Description string `json:"error_description,omitempty"`
 	Error
 }
 
-// APIKey is a server key, or with the role CLIENT a public key. Secret is shown once, by the
-// answer that made it.
+// APIKey is a server-side key or, with role CLIENT, a public key. Secret is returned only on
+// creation.
 type APIKey struct {
 	ID     string `json:"id"`
 	AppID  string `json:"app_id"`
 	Secret string `json:"app_token,omitempty"`
 	Name   string `json:"name,omitempty"`
 	Role   string `json:"role"`
-	// Scopes and Networks are those of the key; without any it is not limited by them. They are
-	// pointers because programs compare keys, which Go does not do with slices.
+	// Scopes and Networks restrict the key if non-empty. The pointers keep the type comparable.
 	Scopes    *[]string `json:"scopes,omitempty"`
 	Networks  *[]string `json:"networks,omitempty"`
 	CreatedAt Time      `json:"created_at"`
@@ -47,14 +46,15 @@ type APIKey struct {
 	ExpiresAt Time      `json:"expires_at,omitzero"`
 	// LegacyRights marks, in lists, a key that keeps the wider rights its scopes had in v1.1.0.
 	LegacyRights bool `json:"legacy_rights,omitempty"`
-	// MakerID is ours: the member of the team who has made the key, where that is known. Lists have it.
+	// MakerID is the team member who created the key, if known. It is set in lists. Scrip
+	// extension.
 	MakerID string `json:"maker_id,omitempty"`
-	// LastUsedAt is ours: the beginning of the hour in which the key was used last. Lists have it.
+	// LastUsedAt is the last use, truncated to the hour. It is set in lists. Scrip extension.
 	LastUsedAt Time   `json:"last_used_at,omitzero"`
 	Object     string `json:"object"` // api_key
 }
 
-// ListOrNil makes a list that is absent when it is empty.
+// ListOrNil returns a pointer to list, or nil if it is empty.
 func ListOrNil[T any](list []T) *[]T {
 	if len(list) == 0 {
 		return nil
@@ -62,7 +62,7 @@ func ListOrNil[T any](list []T) *[]T {
 	return &list
 }
 
-// Elements returns what is in a list that may be absent.
+// Elements returns *list, or nil if list is nil.
 func Elements[T any](list *[]T) []T {
 	if list == nil {
 		return nil
@@ -74,12 +74,12 @@ func Elements[T any](list *[]T) []T {
 type APIKeyCreate struct {
 	Name string `json:"name,omitempty"`
 	Role string `json:"role,omitempty" enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT"`
-	// Scopes are the areas that the key is for, each as "offers" or "offers:read"; absent means all.
+	// Scopes restricts the key to areas such as "offers" or "offers:read". Absent means all.
 	Scopes *[]string `json:"scopes,omitempty" most:"32"`
-	// Networks are those that the key opens from, as 192.0.2.0/24; absent means everywhere.
+	// Networks restricts the key to CIDR ranges such as 192.0.2.0/24. Absent means any.
 	Networks *[]string `json:"networks,omitempty" most:"32"`
-	// ExpiresAt is when the key ends by itself, or its last day; absent means never.
+	// ExpiresAt is the expiration time or last valid day. Absent means never.
 	ExpiresAt Time `json:"expires_at,omitzero" day:"whole"`
-	// Active may be true. A key that opens nothing is not made.
+	// Active must be true if set.
 	Active Opt[bool] `json:"active,omitzero"`
 }

@@ -5,12 +5,10 @@ import (
 	"encoding/json"
 )
 
-// Opt is a field that may be absent. Set says that it was present with a value
-// or, where a field tells null from absent (its struct tag says null:"clears"),
-// that it was present as null; Null tells the two apart. Everywhere else null
-// leaves the field unset (W3).
+// Opt is an optional field. Set reports that it was present. In fields tagged null:"keep", an
+// explicit null sets both Set and Null; elsewhere null leaves the field unset (W3).
 //
-// The zero Opt is absent, and omitzero leaves it out of an answer.
+// The zero Opt is absent and is omitted by omitzero.
 type Opt[T any] struct {
 	Value T
 	Set   bool
@@ -34,7 +32,7 @@ func (o Opt[T]) Or(fallback T) T {
 	return fallback
 }
 
-// IsZero reports absence; encoding/json asks it for omitzero.
+// IsZero reports whether o is absent, for omitzero.
 func (o Opt[T]) IsZero() bool { return !o.Set }
 
 // MarshalJSON writes the value, or null.
@@ -45,8 +43,7 @@ func (o Opt[T]) MarshalJSON() ([]byte, error) {
 	return marshalPlain(o.Value)
 }
 
-// UnmarshalJSON reads an answer of the server. Requests are read by Decode,
-// which reports the path of what is wrong.
+// UnmarshalJSON decodes a response value. Requests use Decode, which reports field paths.
 func (o *Opt[T]) UnmarshalJSON(b []byte) error {
 	if bytes.Equal(b, []byte("null")) {
 		*o = Cleared[T]()
@@ -56,8 +53,8 @@ func (o *Opt[T]) UnmarshalJSON(b []byte) error {
 	return json.Unmarshal(b, &o.Value)
 }
 
-// marshalPlain is json.Marshal without the escaping of <, > and &: answers are
-// never put into a page unescaped, and the generated encoders leave them too.
+// marshalPlain is json.Marshal without HTML escaping, matching the generated encoders. Responses
+// are never embedded in HTML unescaped.
 func marshalPlain(v any) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -74,8 +71,8 @@ func (o *Opt[T]) slot(null bool) any {
 	return &o.Value
 }
 
-// Nullable is a string of an answer that is null when there is none, because
-// strict clients require the field (W6).
+// Nullable is a string that encodes as null when empty, because strict clients require the field
+// (W6).
 type Nullable string
 
 // MarshalJSON writes null for "".

@@ -8,18 +8,18 @@ import (
 
 // Values of Options.ApplicationMode and of StackingRules.ApplicationMode.
 const (
-	ModeAll     = "ALL"     // one redeemable that is refused refuses all
-	ModePartial = "PARTIAL" // it is left out, and the others are applied
+	ModeAll     = "ALL"     // one declined redeemable declines all
+	ModePartial = "PARTIAL" // declined redeemables are omitted and the rest applied
 )
 
-// Options are what a request wants of the answer, and how it wants to be treated.
+// Options controls how a request is processed and rendered.
 type Options struct {
 	Expand []string `json:"expand,omitempty"`
-	// ApplicationMode is ours: it stands in for that of the project's stacking rules.
+	// ApplicationMode overrides the project's stacking mode. Scrip extension.
 	ApplicationMode string `json:"application_mode,omitempty" enum:"ALL,PARTIAL"`
 }
 
-// IsZero reports that nothing is wanted.
+// IsZero reports whether no option is set.
 func (o Options) IsZero() bool { return len(o.Expand) == 0 && o.ApplicationMode == "" }
 
 var (
@@ -45,9 +45,8 @@ func (o *Options) decode(r *reader) *FieldError {
 	return f.err
 }
 
-// Identifiers are names and what a request says for each. Null and "" say nothing:
-// a shop that does not know the device must not have all such customers counted as
-// one.
+// Identifiers maps identifier names to values. Null and "" are dropped, so customers with an
+// unknown device do not share one counter.
 type Identifiers map[string]string
 
 func (v *Identifiers) decode(r *reader) *FieldError {
@@ -59,7 +58,7 @@ func (v *Identifiers) decode(r *reader) *FieldError {
 	for it.Next() {
 		name := string(it.key)
 		switch {
-		case slices.Contains(names, name): // the reader's rule about fields (W5)
+		case slices.Contains(names, name): // W5
 			return fieldErr(KeyInvalidPayload, name, "occurs twice")
 		case len(names) == IdentifiersMax:
 			return fieldErr(KeyInvalidPayload, "", "has more than %d names", IdentifiersMax)
@@ -95,7 +94,6 @@ func (v *Identifiers) add(r *reader, name string) *FieldError {
 	return nil
 }
 
-// append writes them in the order of their names.
 func (v Identifiers) append(w *writer) {
 	w.open()
 	for _, name := range sortedKeys(v) {

@@ -21,7 +21,8 @@ type Order struct {
 	ID       string `json:"id,omitempty" max:"255"`
 	SourceID string `json:"source_id,omitempty" max:"255"`
 	Status   string `json:"status,omitempty" enum:"CREATED,PAID,CANCELED,FULFILLED"`
-	// Currency is ours: ISO 4217; absent means that of the order as it is known here, else the project's.
+	// Currency is an ISO 4217 code. It defaults to the stored order's, then the project's. Scrip
+	// extension.
 	Currency       string      `json:"currency,omitempty" check:"currency"`
 	Amount         Opt[int64]  `json:"amount,omitzero"`
 	InitialAmount  Opt[int64]  `json:"initial_amount,omitzero"`
@@ -45,13 +46,13 @@ type OrderItem struct {
 	DiscountAmount   Opt[int64]  `json:"discount_amount,omitzero"`
 	Product          ItemProduct `json:"product,omitzero"`
 	SKU              ItemProduct `json:"sku,omitzero"`
-	// ReturnedQuantity is ours: how many of Quantity came back. A line that says it, as an answer does, is for the others
-	// when an order is changed.
+	// ReturnedQuantity is the returned part of Quantity. In an order change, a line that sets it
+	// covers only the remaining units. Scrip extension.
 	ReturnedQuantity Opt[int64] `json:"returned_quantity,omitzero"`
 	Metadata         Raw        `json:"metadata,omitempty"`
 }
 
-// ItemProduct describes a line's product or SKU where it is bought.
+// ItemProduct describes a line's product or SKU inline.
 type ItemProduct struct {
 	ID       string     `json:"id,omitempty" max:"255"`
 	SourceID string     `json:"source_id,omitempty" max:"255"`
@@ -62,7 +63,7 @@ type ItemProduct struct {
 	Metadata Raw        `json:"metadata,omitempty"`
 }
 
-// IsZero reports an absent or empty product.
+// IsZero reports whether p is empty.
 func (p ItemProduct) IsZero() bool {
 	return p.ID == "" && p.SourceID == "" && p.Name == "" && p.SKU == "" &&
 		!p.Price.Set && !p.Override.Set && len(p.Metadata) == 0
@@ -78,7 +79,7 @@ var (
 	relatedObjects = []string{"product", "sku"}
 )
 
-// besideAmount: an order whose lines are there needs no amount.
+// besideAmount is the bit of "items": an order with lines needs no amount.
 const besideAmount = 1 << 7
 
 func (o *Order) decode(r *reader, space *[]byte) *FieldError {
@@ -130,7 +131,7 @@ func (o *Order) decodeItems(r *reader, space *[]byte) *FieldError {
 
 func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	f := r.object(itemFields)
-	f.loose = true // lines are the shop's own objects
+	f.loose = true // shops add custom fields to lines
 	var units, price, returned jx.Raw
 	for f.next() {
 		switch f.index {
@@ -182,8 +183,7 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	return f.err
 }
 
-// aside keeps a number for later, under a name that others have for a field. Anything else is the
-// shop's own.
+// aside saves a numeric alias field for later decoding and ignores other values.
 func (r *reader) aside(dst *jx.Raw) *FieldError {
 	v, err := r.d.Raw()
 	if err != nil {
@@ -195,7 +195,7 @@ func (r *reader) aside(dst *jx.Raw) *FieldError {
 	return nil
 }
 
-// from reads a value that was kept aside.
+// from decodes a value saved by reader.aside.
 func (r *reader) from(value jx.Raw, read func(*reader) *FieldError) *FieldError {
 	one := reader{line: r.line, amounts: r.amounts}
 	one.d.ResetBytes(value)
@@ -204,7 +204,7 @@ func (r *reader) from(value jx.Raw, read func(*reader) *FieldError) *FieldError 
 	return err
 }
 
-// decode reads a product or a SKU; price is what its price is among the amounts of the line.
+// decode reads a product or SKU. price indexes lineAmountNames.
 func (p *ItemProduct) decode(r *reader, space *[]byte, price int) *FieldError {
 	f := r.object(productFields)
 	f.loose = true
@@ -229,7 +229,7 @@ func (p *ItemProduct) decode(r *reader, space *[]byte, price int) *FieldError {
 	return f.err
 }
 
-// reference reads what a line names; shops write false for a line that was taken out.
+// reference reads a line's product reference. Shops send false for a removed line.
 func (r *reader) reference(dst *string) *FieldError {
 	if r.d.Next() != jx.Bool {
 		return r.text(dst, IDBytesMax)
@@ -241,7 +241,7 @@ func (r *reader) reference(dst *string) *FieldError {
 	return fieldErr(KeyInvalidPayload, "", "must be a string, not true")
 }
 
-// currency reads three letters. Which currencies exist is not known here.
+// currency reads a three-letter code without checking that the currency exists.
 func (r *reader) currency(dst *string) *FieldError {
 	if err := r.text(dst, IDBytesMax); err != nil {
 		return err
@@ -261,8 +261,7 @@ func checkCurrency(s string) *FieldError {
 	return nil
 }
 
-// A journal record keeps an order for ever, as the JSON of a request. The functions below write
-// and read exactly that form.
+// Journal records store orders permanently as request JSON. The functions below define that format.
 
 // AppendItems appends the lines of an order as a JSON array.
 func AppendItems(dst []byte, items []OrderItem) []byte {
@@ -275,7 +274,7 @@ func AppendItems(dst []byte, items []OrderItem) []byte {
 	return w.buf
 }
 
-// DecodeItems reads what AppendItems wrote. It keeps nothing of stored.
+// DecodeItems decodes the output of AppendItems. It does not retain stored.
 func DecodeItems(stored []byte) ([]OrderItem, error) {
 	var r reader
 	if err := r.start(append(append([]byte(`{"items":`), stored...), '}')); err != nil {

@@ -10,30 +10,28 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Shops send the amounts of an order as text ("13785.00"), with the noise of binary sums
-// (7284.999999999999), as prices with the tax on them (465.45), and in some the lines are in
-// major units ("26.99") below an amount in minor ones. What they mean is decided here, once, for
-// the order as a whole; behind it there are integers only. An order of plain integers passes
-// through none of this.
+// Shops send amounts as strings ("13785.00"), with floating-point noise (7284.999999999999), with
+// fractional tax (465.45), or with lines in major units ("26.99") and a total in minor units. This
+// file normalizes them to integers once per order. Plain integers bypass it.
 
-// finePerUnit: until its order is whole, a line's amount is kept in parts of ten thousand. That is
-// more than the decimals of a price, and less than the noise of a double.
+// finePerUnit is the fixed-point scale of line amounts during decoding: finer than any price, and
+// coarser than float64 noise.
 const finePerUnit = 10_000
 
-// fineMax keeps a hundred times an amount, the step from major to minor units, inside an int64.
+// fineMax keeps the conversion from major to minor units within int64.
 const fineMax = math.MaxInt64 / 100
 
-// Lines whose sum is between half and twice the order's amount are in its units, and a hundredth
-// of that in major ones: an order may have shipping and discounts that no line names.
+// Lines totaling half to twice the order amount share its unit; at a hundredth of that they are in
+// major units. The margin allows for unitemized shipping and discounts.
 const (
 	unitsMin, unitsMax = 0.5, 2
 	minorPerMajor      = 100
 )
 
-// lineAmount is an amount of a line that came as text or with a fraction.
+// lineAmount is a line amount sent as a string or with a fraction.
 type lineAmount struct {
 	line  int
-	field int // as lineAmounts numbers them
+	field int // index into lineAmountNames
 	fine  int64
 }
 
@@ -48,12 +46,11 @@ const (
 	lineSKUPrice
 )
 
-// amountOf is the amount of a line by its number in lineAmountNames.
 func (t *OrderItem) amountOf(field int) *Opt[int64] {
 	return [...]*Opt[int64]{&t.Price, &t.Amount, &t.InitialAmount, &t.DiscountAmount, &t.Product.Price, &t.SKU.Price}[field]
 }
 
-// numeral reads a number, or a text that is one.
+// numeral reads a number or numeric string.
 func (r *reader) numeral() (lit []byte, text bool, _ *FieldError) {
 	var err error
 	switch got := r.d.Next(); got {
@@ -73,7 +70,7 @@ func (r *reader) numeral() (lit []byte, text bool, _ *FieldError) {
 	return lit, text, nil
 }
 
-// isNumeral reports what JSON would take for a number.
+// isNumeral reports whether text is a JSON number.
 func isNumeral(text []byte) bool {
 	_, err := coupon.ParseInt(text)
 	return err != coupon.ErrNumberSyntax
@@ -81,7 +78,7 @@ func isNumeral(text []byte) bool {
 
 var errTooLargeForText = errors.New("is too large for a number sent as a string or with a fraction")
 
-// fine reads a number in parts of ten thousand, rounded.
+// fine parses a number scaled by finePerUnit, with rounding.
 func fine(lit []byte) (int64, error) {
 	f, err := strconv.ParseFloat(string(lit), 64)
 	if err != nil || math.Abs(f)*finePerUnit > fineMax {
@@ -90,7 +87,7 @@ func fine(lit []byte) (int64, error) {
 	return int64(math.Round(f * finePerUnit)), nil
 }
 
-// orderAmount reads an amount or a count that has no fraction, however it is written.
+// orderAmount reads an integral amount or count in any notation.
 func (r *reader) orderAmount(dst *Opt[int64]) *FieldError {
 	lit, _, bad := r.numeral()
 	if bad != nil {
@@ -114,7 +111,7 @@ func (r *reader) orderAmount(dst *Opt[int64]) *FieldError {
 	return nil
 }
 
-// lineAmount reads an amount of a line. What is no plain integer waits for the rest of the order.
+// lineAmount reads a line amount, deferring all but plain integers to settleLines.
 func (r *reader) lineAmount(dst *Opt[int64], field int) *FieldError {
 	lit, text, bad := r.numeral()
 	if bad != nil {
@@ -124,7 +121,7 @@ func (r *reader) lineAmount(dst *Opt[int64], field int) *FieldError {
 	if text && err == nil || err == errNotInteger {
 		var n int64
 		if n, err = fine(lit); err == nil {
-			v = min(n, n/finePerUnit) // below zero, however little
+			v = min(n, n/finePerUnit) // small negatives stay negative
 			r.amounts = append(r.amounts, lineAmount{r.line, field, n})
 		}
 	}
@@ -138,14 +135,14 @@ func (r *reader) lineAmount(dst *Opt[int64], field int) *FieldError {
 	return nil
 }
 
-// settleLines decides what the amounts of the lines mean that came as text or with a fraction.
+// settleLines infers the unit of deferred line amounts and rounds them.
 func (o *Order) settleLines(r *reader) *FieldError {
 	amounts := r.amounts
 	r.amounts = r.amounts[:0]
 	units := int64(1)
 	sum := o.linesSum(amounts)
 	switch ratio := float64(o.Amount.Value) / sum; {
-	case sum == 0: // lines that were taken out
+	case sum == 0: // removed lines
 	case o.Amount.Set && ratio >= unitsMin*minorPerMajor && ratio <= unitsMax*minorPerMajor:
 		units = minorPerMajor
 	case o.Amount.Set && ratio >= unitsMin && ratio <= unitsMax:
@@ -168,7 +165,7 @@ func (o *Order) settleLines(r *reader) *FieldError {
 		exact := a.fine * units
 		t.amountOf(a.field).Value = roundFine(exact)
 		if exact%finePerUnit != 0 && !t.Amount.Set && t.priceField() == a.field {
-			sum, ok := coupon.MulExact(exact, t.Quantity.Or(1)) // rounded once, and not once a unit
+			sum, ok := coupon.MulExact(exact, t.Quantity.Or(1)) // round per line, not per unit
 			if !ok {
 				return a.wrong(errTooLargeForText.Error())
 			}
@@ -178,10 +175,10 @@ func (o *Order) settleLines(r *reader) *FieldError {
 	return nil
 }
 
-// roundFine rounds millionths half up. No amount is below zero.
+// roundFine rounds a non-negative fixed-point amount half up.
 func roundFine(n int64) int64 { return (n + finePerUnit/2) / finePerUnit }
 
-// priceField is the price that counts for a line, or -1.
+// priceField returns the index of the line's effective price, or -1.
 func (t *OrderItem) priceField() int {
 	for _, field := range [...]int{linePrice, lineSKUPrice, lineProductPrice} {
 		if t.amountOf(field).Set {
@@ -191,8 +188,7 @@ func (t *OrderItem) priceField() int {
 	return -1
 }
 
-// linesSum is what the lines cost, near enough to tell their units. amounts are in the order of
-// the lines.
+// linesSum approximates the line total for unit inference. amounts must be in line order.
 func (o *Order) linesSum(amounts []lineAmount) (sum float64) {
 	for i := range o.Items {
 		t := &o.Items[i]
@@ -214,7 +210,6 @@ func (o *Order) linesSum(amounts []lineAmount) (sum float64) {
 	return sum
 }
 
-// toMinorUnits turns all amounts of a line in major units.
 func (t *OrderItem) toMinorUnits(line int) *FieldError {
 	for field := range lineAmountNames {
 		v := t.amountOf(field)

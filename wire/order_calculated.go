@@ -1,9 +1,8 @@
 package wire
 
-// OrderCalculated is an order as discounts left it. The sums hold:
-// total_discount_amount = discount_amount + items_discount_amount,
-// total_amount = amount − total_discount_amount, never below zero. The applied
-// amounts are the part of them that this request's redeemable gave.
+// OrderCalculated is an order after discounts, where total_discount_amount = discount_amount +
+// items_discount_amount and total_amount = max(0, amount − total_discount_amount). The applied
+// amounts are the share of this request's redeemable.
 type OrderCalculated struct {
 	ID                         string     `json:"id,omitempty"`
 	SourceID                   string     `json:"source_id,omitempty"`
@@ -18,24 +17,25 @@ type OrderCalculated struct {
 	AppliedDiscountAmount      Opt[int64] `json:"applied_discount_amount,omitzero"`
 	ItemsAppliedDiscountAmount Opt[int64] `json:"items_applied_discount_amount,omitzero"`
 	TotalAppliedDiscountAmount int64      `json:"total_applied_discount_amount"`
-	// ReturnedAmount is ours, of an order that is read by itself: what the goods cost that came back. TotalAmount without it is
-	// what the customer has paid for the rest.
+	// ReturnedAmount is the value of returned items, set when the order is read directly.
+	// TotalAmount less this is the net amount paid. Scrip extension.
 	ReturnedAmount Opt[int64] `json:"returned_amount,omitzero"`
-	// Past is ours: the order is from before the shop moved here.
+	// Past marks a historical order from before the migration to Scrip. Scrip extension.
 	Past       bool                  `json:"past,omitempty"`
 	Items      []OrderItemCalculated `json:"items,omitempty"`
 	Metadata   Raw                   `json:"metadata"`
 	CustomerID Nullable              `json:"customer_id"`
-	Customer   *OrderCustomer        `json:"customer,omitempty"` // of an order that is read by itself, or validated
+	Customer   *OrderCustomer        `json:"customer,omitempty"` // set when the order is read directly or validated
 	ReferrerID Nullable              `json:"referrer_id"`
 	CreatedAt  Time                  `json:"created_at,omitzero"`
 	UpdatedAt  Time                  `json:"updated_at,omitzero"`
 	Object     string                `json:"object"` // order
-	// Redemptions are those of a stack, by their ids.
+	// Redemptions holds a stack's redemptions by ID.
 	Redemptions map[string]OrderRedemption `json:"redemptions,omitempty"`
-	// Notice is ours: that a card which paid for an order stays charged after the order was cancelled.
+	// Notice warns that a card remains charged for a cancelled order. Scrip extension.
 	Notice string `json:"notice,omitempty"`
-	// AppliedPaymentAmount is ours: the part of TotalAppliedDiscountAmount that gift cards and points have paid. It lowers no tax.
+	// AppliedPaymentAmount is the part of TotalAppliedDiscountAmount paid by gift cards and points.
+	// It does not reduce tax. Scrip extension.
 	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
 	// Debts is as in Return. Only the response to an update or a change of the order has it.
 	Debts []Debt `json:"debts,omitempty"`
@@ -54,20 +54,20 @@ type OrderRedemption struct {
 	RollbackDate      Time   `json:"rollback_date,omitzero"`
 	RelatedObjectType string `json:"related_object_type"` // redemption
 	RelatedObjectID   string `json:"related_object_id"`
-	// Stacked are the redemptions of the single codes, RollbackStacked their rollbacks.
+	// Stacked and RollbackStacked list the child redemptions and their rollbacks.
 	Stacked         []string `json:"stacked,omitempty"`
 	RollbackStacked []string `json:"rollback_stacked,omitempty"`
 }
 
-// OrderItemCalculated is a line as discounts left it: SubtotalAmount is Amount
-// less the line's discounts.
+// OrderItemCalculated is a line after discounts. SubtotalAmount is Amount less the line's
+// discounts.
 type OrderItemCalculated struct {
 	OrderItem
 	AppliedDiscountAmount      Opt[int64] `json:"applied_discount_amount,omitzero"`
 	TotalAppliedDiscountAmount Opt[int64] `json:"total_applied_discount_amount,omitzero"`
 	SubtotalAmount             Opt[int64] `json:"subtotal_amount,omitzero"`
 	Object                     string     `json:"object"` // order_item
-	// AppliedPaymentAmount is ours: as that of the order.
+	// AppliedPaymentAmount is as in OrderCalculated. Scrip extension.
 	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
 }
 

@@ -1,13 +1,13 @@
 package wire
 
-// OrderChange is the body of POST /v1/orders/{orderId}/changes: what is to be another in an order that codes were
-// redeemed on.
+// OrderChange is the body of POST /v1/orders/{orderId}/changes, which amends an order with
+// redemptions.
 type OrderChange struct {
-	// Order has items, amount and metadata as they are from now on. What is absent stays.
+	// Order holds the new items, amount and metadata. Absent fields are unchanged.
 	Order *Order `json:"order,omitempty"`
-	// Redeemables are all codes that the order has from now on. Absent: those that it has.
+	// Redeemables replaces the order's codes, if present.
 	Redeemables Opt[[]Redeemable] `json:"redeemables,omitzero" most:"30"`
-	// DifferenceDue is what the caller expects of the answer's. With another result nothing happens.
+	// DifferenceDue is a precondition: the change is not applied if the computed value differs.
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero" signed:"true"`
 	Session       *Session   `json:"session,omitempty"`
 	Reason        string     `json:"reason,omitempty"`
@@ -17,10 +17,11 @@ type OrderChange struct {
 	Sold          bool       `json:"sold,omitempty"` // as in RedeemRequest
 }
 
-// OrderChanged is an entry of GET /v1/orders/{id}/changes. The amounts are those of the answer to the change.
+// OrderChanged is an entry of GET /v1/orders/{id}/changes, with the amounts of the original
+// response.
 type OrderChanged struct {
 	Date          Time   `json:"date"`
-	RedemptionID  string `json:"redemption_id"` // what the order has redeemed anew
+	RedemptionID  string `json:"redemption_id"` // the replacement redemption
 	DifferenceDue int64  `json:"difference_due"`
 	CreditsDue    int64  `json:"credits_due"`
 	Reason        string `json:"reason,omitempty"`

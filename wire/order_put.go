@@ -2,24 +2,22 @@ package wire
 
 import "strings"
 
-// OrderPut is the body of POST /v1/orders and PUT /v1/orders/{orderId}: what the shop says of an
-// order. A field that is absent stays as it is, and of metadata each key. An order that was read
-// may be sent back: what an answer has beyond this is ignored.
+// OrderPut is the body of POST /v1/orders and PUT /v1/orders/{orderId}. Absent fields and metadata
+// keys are unchanged. Response-only fields are ignored, so an order can be echoed back.
 type OrderPut struct {
 	Order
 	Customer *Customer `json:"customer,omitempty"`
-	// Copied tells a copy of an order that was read from what the shop says anew: CreatedAt is that
-	// of the order.
+	// Copied detects an echoed order, whose CreatedAt matches the stored one.
 	Copied
-	// Past marks an order from before the shop moved here: it counts for its customer, and earns nothing. It is said when
-	// the order is first written, and stays. Ours.
+	// Past marks a historical order, which counts for its customer but earns nothing. It is fixed
+	// on creation. Scrip extension.
 	Past Opt[bool] `json:"past,omitzero"`
 
 	hasItems, hasCodes bool
 	space              []byte
 }
 
-// orderPutFields are orderFields, and some more.
+// orderPutFields extends orderFields.
 var orderPutFields = fieldNames{"id", "source_id", "status", "currency", "amount",
 	"initial_amount", "discount_amount", "items", "metadata", "customer", "updated_at", "created_at", "customer_id", "past", "redeemables"}
 
@@ -65,7 +63,8 @@ func (o *OrderPut) decode(r *reader) *FieldError {
 			o.decodeField(&f, &o.space)
 		}
 	}
-	if o.Past.Value && dated && !o.CreatedAt.Set && f.err == nil { // else history would be of today
+	// otherwise a historical order would be dated today
+	if o.Past.Value && dated && !o.CreatedAt.Set && f.err == nil {
 		return fieldErr(KeyInvalidPayload, "created_at", "%v", errTime)
 	}
 	if o.Customer == nil && who != "" {
@@ -80,8 +79,8 @@ func (o *OrderPut) decode(r *reader) *FieldError {
 	return f.err
 }
 
-// ownTime reads an instant that an answer had. Shops have fields of that name of their own, which may
-// look like anything.
+// ownTime reads an echoed timestamp. It ignores other values, since shops have their own fields of
+// the same name.
 func (r *reader) ownTime(dst *Opt[Time]) *FieldError {
 	b, err := r.d.Raw()
 	if err != nil {
@@ -93,17 +92,17 @@ func (r *reader) ownTime(dst *Opt[Time]) *FieldError {
 	return nil
 }
 
-// HasItems reports whether the lines of the order are said: none at all, too.
+// HasItems reports whether the request has an items list, even an empty one.
 func (o *OrderPut) HasItems() bool { return o.hasItems || len(o.Items) > 0 }
 
-// HasRedeemables reports that the request has the field of a redemption, which means nothing here.
+// HasRedeemables reports whether the request has a "redeemables" field, which has no effect here.
 func (o *OrderPut) HasRedeemables() bool { return o.hasCodes }
 
 // AppendJSON appends the request as a client sends it.
 func (o *OrderPut) AppendJSON(dst []byte) []byte {
 	w := writer{buf: dst}
 	o.Order.append(&w)
-	w.buf = w.buf[:len(w.buf)-1] // go on within the order
+	w.buf = w.buf[:len(w.buf)-1] // reopen the object
 	if o.Customer != nil {
 		w.name("customer")
 		o.Customer.append(&w)
@@ -118,13 +117,13 @@ func (o *OrderPut) AppendJSON(dst []byte) []byte {
 // MarshalJSON is AppendJSON for encoding/json.
 func (o *OrderPut) MarshalJSON() ([]byte, error) { return o.AppendJSON(nil), nil }
 
-// CustomEvent is the body of POST /v1/events: something that a customer did.
+// CustomEvent is the body of POST /v1/events, which records a customer action.
 type CustomEvent struct {
 	Event    string    `json:"event" max:"255"`
 	Customer *Customer `json:"customer"`
-	// Referral says who has brought the customer, where a referral succeeds by the event.
+	// Referral identifies the referrer, if the event converts a referral.
 	Referral *EventReferral `json:"referral,omitempty"`
-	// Loyalty names the card that earns points for it; else it is the customer's.
+	// Loyalty selects the card that earns points. It defaults to the customer's.
 	Loyalty  *EventLoyalty `json:"loyalty,omitempty"`
 	Metadata Raw           `json:"metadata,omitempty"`
 }
@@ -134,11 +133,11 @@ type EventLoyalty struct {
 	Code string `json:"code,omitempty" max:"1024"`
 }
 
-// CustomEventAnswer repeats what was kept.
+// CustomEventAnswer is the response to a CustomEvent.
 type CustomEventAnswer struct {
 	Object   string            `json:"object"` // event
 	Type     string            `json:"type"`   // the name of the event
-	ID       string            `json:"id"`     // ours
+	ID       string            `json:"id"`     // Scrip extension
 	Customer CustomEventPerson `json:"customer"`
 	Referral *struct{}         `json:"referral"` // always null
 	Loyalty  *struct{}         `json:"loyalty"`  // always null

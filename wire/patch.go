@@ -2,11 +2,10 @@ package wire
 
 import "bytes"
 
-// Patch returns v after a change that names some of its keys: these are written, null
-// removes one, and the others stay.
+// Patch returns v with the keys of change merged in. A null value removes its key.
 func (v Raw) Patch(change Raw) Raw { return v.change(change, true) }
 
-// Fill is Patch for a change whose nulls say nothing.
+// Fill is like Patch but ignores nulls.
 func (v Raw) Fill(change Raw) Raw { return v.change(change, false) }
 
 // change merges two lists that are sorted by their keys.
@@ -50,7 +49,7 @@ func (v Raw) Field(name string) (value []byte, ok bool) {
 	if len(v) == 0 {
 		return nil, false
 	}
-	var few [16]member // most metadata has fewer keys, and then none is allocated
+	var few [16]member // avoids allocating for typical metadata
 	for _, m := range appendMembers(few[:0], v) {
 		if string(m.key) == name {
 			return m.value, true

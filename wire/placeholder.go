@@ -2,9 +2,8 @@ package wire
 
 import "strings"
 
-// Unnamed reports a text that stands for no name: what programs write where a variable was
-// empty. As the number of an order it would be that of everybody's, and the first answer would be
-// told to each of them.
+// Unnamed reports whether s is a placeholder for an unset variable, such as "undefined". As an
+// order number it would be shared by unrelated orders, which would all get the first response.
 func Unnamed(s string) bool {
 	s = strings.TrimSpace(s)
 	switch len(s) {
@@ -19,19 +18,18 @@ func Unnamed(s string) bool {
 	return ends(s, "undefined") || ends(s, "[object object]")
 }
 
-// Unkeyed is Unnamed for an idempotency key, which may be a number from 0 and any sign.
+// Unkeyed is like Unnamed for idempotency keys, where "0" and any single character are valid.
 func Unkeyed(key string) bool {
 	return len(key) > 1 && Unnamed(key) && strings.TrimSpace(key) != "" && strings.TrimSpace(key) != "0"
 }
 
-// ends reports a text that is the word or ends with it after a word that names nothing either, as
-// order-undefined. With a digit before it, it is a name.
+// ends reports whether s ends with a placeholder and has no digit before it, as in order-undefined.
 func ends(s, with string) bool {
 	at := len(s) - len(with)
 	return at >= 0 && strings.EqualFold(s[at:], with) && !strings.ContainsAny(s[:at], "0123456789")
 }
 
-// isPlaceholder reports what programs write where there is nothing.
+// isPlaceholder reports whether cell denotes a missing value.
 func isPlaceholder(cell string) bool {
 	cell = strings.TrimSpace(cell)
 	if len(cell) > len("undefined") || cell != "" && cell[0] >= '0' && cell[0] <= '9' {

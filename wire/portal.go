@@ -1,17 +1,16 @@
 package wire
 
-// A customer has a page of her own, /my. What it asks for is ours.
+// Types for the customer portal at /my. All are Scrip extensions.
 
 // PortalLinkCreate is the body of POST /v1/customers/{customerId}/portal-link.
 type PortalLinkCreate struct {
-	// TTL is how many seconds the link opens; absent means a quarter of an hour.
+	// TTL is the link's lifetime in seconds. It defaults to 15 minutes.
 	TTL Opt[int64] `json:"ttl,omitzero"`
 }
 
-// PortalLink lets a customer into her own page.
+// PortalLink signs a customer in to the portal.
 type PortalLink struct {
-	// Path is behind the server's address: a page that opens once, or a frame that shows it until
-	// ExpiresAt.
+	// Path is relative to the server URL. It opens once as a page, or until ExpiresAt in a frame.
 	Path       string `json:"path"`
 	Token      string `json:"token"` // the end of Path
 	CustomerID string `json:"customer_id"`
@@ -33,39 +32,39 @@ type PortalCodeSend struct {
 	Project string `json:"project,omitempty"`
 }
 
-// PortalTicket opens together with the code that was sent by mail.
+// PortalTicket signs in together with the emailed code.
 type PortalTicket struct {
 	Ticket    string `json:"ticket"`
 	ExpiresAt Time   `json:"expires_at"`
 	Object    string `json:"object"` // portal_ticket
 }
 
-// PortalSession says who has entered, and where.
+// PortalSession identifies the signed-in customer and the shop.
 type PortalSession struct {
 	CustomerID string `json:"customer_id"`
 	Name       string `json:"name"`
 	Email      string `json:"email"`
-	Shop       string `json:"shop"` // the name of the project, or of the sender of mails; empty where neither has one
+	Shop       string `json:"shop"` // project name, else email sender name, else empty
 	ProjectID  string `json:"project_id"`
 	Currency   string `json:"currency,omitempty"`
 	TimeZone   string `json:"time_zone"`
 	ExpiresAt  Time   `json:"expires_at"`
-	// CustomerQR is the drawing of CustomerID that a till scans to know her.
+	// CustomerQR is a QR code of CustomerID for scanning at a register.
 	CustomerQR string `json:"customer_qr"`
 	Object     string `json:"object"` // portal_session
 }
 
-// Wallet is what a customer has, and could have.
+// Wallet holds a customer's codes and claimable offers.
 type Wallet struct {
 	Offers []WalletOffer `json:"offers"`
 	Codes  []WalletCode  `json:"codes"`
 	AsOf   Time          `json:"as_of"`
 	Object string        `json:"object"` // wallet
-	// HasMore: she has older codes that are not listed.
+	// HasMore reports that older codes were omitted.
 	HasMore bool `json:"has_more,omitempty"`
 }
 
-// WalletOffer is a campaign of which the customer may take a code.
+// WalletOffer is a campaign from which the customer can claim a code.
 type WalletOffer struct {
 	CampaignID     string           `json:"campaign_id"`
 	Name           string           `json:"name"`
@@ -73,119 +72,120 @@ type WalletOffer struct {
 	Voucher        *CampaignVoucher `json:"voucher"`
 	StartDate      Time             `json:"start_date,omitzero"`
 	ExpirationDate Time             `json:"expiration_date,omitzero"`
-	// Refusal is why she cannot have one now.
+	// Refusal is the reason it cannot be claimed now.
 	Refusal *Error `json:"refusal,omitempty"`
-	// DisplayName is that of the campaign, in her language.
+	// DisplayName is the localized campaign name.
 	DisplayName string `json:"display_name,omitempty"`
-	// Terms say what it is for, and what it asks of an order.
+	// Terms describes the targets and order requirements.
 	Terms *Terms `json:"terms,omitempty"`
-	// ActivityDurationAfterPublishing is how long her code lasts once she has claimed it, as P7D.
+	// ActivityDurationAfterPublishing is the code's lifetime after it is claimed, such as P7D.
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty"`
-	// Times are the days and hours of its codes.
+	// Times holds the valid days and hours.
 	Times *WalletTimes `json:"times,omitempty"`
-	// Unmet is what stands behind Refusal, where rules or limits do. The pointer keeps offers comparable.
+	// Unmet lists the rules or limits behind Refusal. The pointer keeps the type comparable.
 	Unmet *[]UnmetCondition `json:"unmet,omitempty"`
 }
 
-// UnmetCondition is one that a customer does not meet now, whatever she buys.
+// UnmetCondition is a condition that the customer currently fails regardless of the cart.
 type UnmetCondition struct {
 	Kind string `json:"kind" enum:"first_order,orders,spent,redemptions,age,birthday,birthdate,customer,limit,time,ended,channel,no_order,other"`
-	// Actual is her number. One of Least and Most is the bound that it misses.
+	// Actual is the customer's value. Least or Most is the bound it misses.
 	Least  Opt[int64] `json:"least,omitzero"`
 	Most   Opt[int64] `json:"most,omitzero"`
 	Actual Opt[int64] `json:"actual,omitzero"`
-	// LimitScope and LimitPeriod are as those of an Error.
+	// LimitScope and LimitPeriod are as in Error.
 	LimitScope  string `json:"limit_scope,omitempty"`
 	LimitPeriod string `json:"limit_period,omitempty"`
-	// Until is when it passes, where the clock decides that.
+	// Until is when a time-based condition will pass.
 	Until Time `json:"until,omitzero"`
-	// Message is the rule's own, if it has one.
+	// Message is the rule's custom message, if any.
 	Message string `json:"message,omitempty"`
 }
 
 // Values of UnmetCondition.Kind.
 const (
-	UnmetFirstOrder  = "first_order" // she has ordered before
-	UnmetOrders      = "orders"      // how many she had
-	UnmetSpent       = "spent"       // what they came to, in minor units
-	UnmetRedemptions = "redemptions" // how many she had
+	UnmetFirstOrder  = "first_order" // the customer has ordered before
+	UnmetOrders      = "orders"      // order count
+	UnmetSpent       = "spent"       // order total, in minor units
+	UnmetRedemptions = "redemptions" // redemption count
 	UnmetAge         = "age"
-	UnmetBirthday    = "birthday"  // it is for days around hers
-	UnmetBirthdate   = "birthdate" // the shop does not know hers
-	UnmetCustomer    = "customer"  // something else of her, which is the shop's own business
-	UnmetLimit       = "limit"     // of uses or money
-	UnmetTime        = "time"      // it holds at other times
-	UnmetEnded       = "ended"     // its times do not come again
-	UnmetChannel     = "channel"   // it holds for some ways to sell
-	UnmetNoOrder     = "no_order"  // it is set up so that no order can use it
-	UnmetOther       = "other"     // what a checkout has to say, or one of several conditions
+	UnmetBirthday    = "birthday"  // valid only around the birthday
+	UnmetBirthdate   = "birthdate" // the birthdate is unknown
+	UnmetCustomer    = "customer"  // an undisclosed customer condition
+	UnmetLimit       = "limit"     // usage or amount limit
+	UnmetTime        = "time"      // valid at other times
+	UnmetEnded       = "ended"     // no valid times remain
+	UnmetChannel     = "channel"   // valid only in some sales channels
+	UnmetNoOrder     = "no_order"  // no order can satisfy the rules
+	UnmetOther       = "other"     // depends on checkout data, or on one of several conditions
 )
 
-// WalletTimes say on which days and at which hours a code holds.
+// WalletTimes holds the days and hours when a code is valid.
 type WalletTimes struct {
-	// Schedules are those of the campaign, of the code and of their rules. All have to be open.
+	// Schedules lists the campaign, code and rule schedules. All must be open.
 	Schedules []Schedule `json:"schedules"`
 	TimeZone  string     `json:"time_zone"`
-	// OpensAt is absent while it is open, and where it does not open again.
+	// OpensAt is absent if the schedule is open or will not reopen.
 	OpensAt Time `json:"opens_at,omitzero"`
 }
 
-// WalletCode is a code of the customer's. What is over stays, with the reason.
+// WalletCode is a customer's code. Unusable codes remain listed, with the reason.
 type WalletCode struct {
 	Voucher     *Voucher `json:"voucher"`
 	Description string   `json:"description,omitempty"` // of its campaign
-	// Refusal is why it would be refused now, whatever is bought.
+	// Refusal is why the code would be declined for any cart.
 	Refusal *Error `json:"refusal,omitempty"`
-	// QR and Barcode are drawings (SVG), black on white with their margins: they show a code where
-	// there is no network. A text that scanners do not read in one line has no barcode.
+	// QR and Barcode are inline black-on-white SVGs with quiet zones, for offline display. Codes
+	// unsuitable for a linear barcode have none.
 	QR      string `json:"qr,omitempty"`
 	Barcode string `json:"barcode,omitempty"`
-	// DisplayName, Terms and Times are as those of an offer.
+	// DisplayName, Terms and Times are as in WalletOffer.
 	DisplayName string       `json:"display_name,omitempty"`
 	Terms       *Terms       `json:"terms,omitempty"`
 	Times       *WalletTimes `json:"times,omitempty"`
-	// Program is that of a loyalty card.
+	// Program is set for loyalty cards.
 	Program *WalletProgram `json:"program,omitempty"`
-	// TimeZone is that of a loyalty card: the last day of its points is a day there.
+	// TimeZone is the zone of a loyalty card's expiration dates.
 	TimeZone string `json:"time_zone,omitempty"`
-	// Unmet is as that of an offer.
+	// Unmet is as in WalletOffer.
 	Unmet *[]UnmetCondition `json:"unmet,omitempty"`
-	// UsesLeft is how often she can still use it, by all limits that do not begin again. Absent: there is none.
+	// UsesLeft is the customer's remaining uses under all lifetime limits. Absent means unlimited.
 	UsesLeft Opt[int64] `json:"uses_left,omitzero"`
-	// ReservedUntil is when the last reservation of it ends.
+	// ReservedUntil is when the code's last reservation expires.
 	ReservedUntil Time `json:"reserved_until,omitzero"`
-	// Pending are the points that are to come, the next first.
+	// Pending lists pending points, earliest first.
 	Pending *[]WalletPending `json:"pending,omitempty"`
-	// ReplacedBy is the id of the card to which the money of a lost one has moved.
+	// ReplacedBy is the ID of a lost card's replacement.
 	ReplacedBy string `json:"replaced_by,omitempty"`
 }
 
-// WalletPending are points that a card gets at an instant.
+// WalletPending holds pending points and their activation time.
 type WalletPending struct {
 	Points  int64 `json:"points"`
 	ComesAt Time  `json:"comes_at"`
 }
 
-// WalletProgram is what the points of a member buy.
+// WalletProgram describes what a member's points can buy.
 type WalletProgram struct {
 	Rewards []WalletReward `json:"rewards"` // the cheapest first
-	// Pays is what her points take off an order, where they can pay. It is in minor units of the project's currency.
+	// Pays is the points' value as payment, if allowed, in minor units of the project's currency.
 	Pays Opt[int64] `json:"pays_amount,omitzero"`
-	// Tier is the name of the one that she is in.
+	// Tier is the name of the member's tier.
 	Tier string `json:"tier,omitempty"`
 }
 
-// WalletReward is a reward at the price for one member. Missing is 0 where she has enough.
+// WalletReward is a reward priced for one member. Missing is 0 if they can afford it.
 type WalletReward struct {
 	Name    string `json:"name"`
 	Points  int64  `json:"points"`
 	Missing int64  `json:"missing"`
-	// CampaignID is that of the code that it gives, and Terms say what that code asks of an order.
+	// CampaignID and Terms describe the code that the reward issues.
 	CampaignID string `json:"campaign_id,omitempty"`
 	Terms      *Terms `json:"terms,omitempty"`
-	// InTier is there if she reaches a tier with another price before she has enough.
+	// InTier is set if the member will reach a tier with a different price before they can afford
+	// it.
 	InTier *WalletTierPrice `json:"in_tier,omitempty"`
-	// The rest is what its code would say if she had it now, as of a WalletOffer.
+	// The remaining fields describe the code as if issued now. See WalletOffer.
 	Voucher                         *CampaignVoucher  `json:"voucher,omitempty"`
 	StartDate                       Time              `json:"start_date,omitzero"`
 	ExpirationDate                  Time              `json:"expiration_date,omitzero"`
@@ -199,7 +199,7 @@ type WalletReward struct {
 type WalletTierPrice struct {
 	Tier   string `json:"tier"`
 	Points int64  `json:"points"`
-	// ToTier is how many points she has to earn until she is in the tier, and Missing until she can have the reward.
+	// ToTier and Missing are the points still needed for the tier and the reward.
 	ToTier  int64 `json:"to_tier"`
 	Missing int64 `json:"missing"`
 }
@@ -215,7 +215,7 @@ type PortalCardAdd struct {
 	PIN  string `json:"pin,omitempty"`
 }
 
-// PortalExport is everything that is known of a customer.
+// PortalExport is a customer's personal data export.
 type PortalExport struct {
 	Customer    *CustomerAnswer   `json:"customer"`
 	Codes       []Voucher         `json:"codes"`

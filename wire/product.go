@@ -2,7 +2,7 @@ package wire
 
 import "encoding/json"
 
-// Product is something that a shop sells. Its variants are SKUs.
+// Product is a catalog item. Its variants are SKUs.
 type Product struct {
 	ID         string     `json:"id"`
 	SourceID   Nullable   `json:"source_id"`
@@ -14,13 +14,13 @@ type Product struct {
 	CreatedAt  Time       `json:"created_at"`
 	UpdatedAt  Time       `json:"updated_at,omitzero"`
 	Object     string     `json:"object"` // product
-	// GiftCard is ours: the product is a gift card, which a paid order makes.
+	// GiftCard makes a paid order of this product issue a gift card. Scrip extension.
 	GiftCard *ProductGiftCard `json:"gift_card,omitempty"`
 	// SKUs are its variants. A collection's list of products leaves them out.
 	SKUs *SKUsOfProduct `json:"skus,omitempty"`
 }
 
-// SKUsOfProduct are the variants of a product as the product shows them.
+// SKUsOfProduct is the list of variants embedded in a Product.
 type SKUsOfProduct struct {
 	Object  string `json:"object"`
 	DataRef string `json:"data_ref"`
@@ -46,14 +46,13 @@ type SKU struct {
 	Product *Product `json:"product,omitempty"`
 }
 
-// ProductPut is the body of POST and PUT of a product. Of metadata the keys that it names
-// change, and null clears a field.
+// ProductPut creates or updates a product. Metadata is merged by key, and null clears a field.
 type ProductPut struct {
 	ID         string               `json:"id,omitempty" max:"255"`
 	SourceID   string               `json:"source_id,omitempty" max:"255"`
 	Name       Opt[string]          `json:"name,omitzero" null:"keep"`
 	Price      Opt[int64]           `json:"price,omitzero" null:"keep"`
-	Currency   string               `json:"currency,omitempty"` // of the price: nothing but the project's
+	Currency   string               `json:"currency,omitempty"` // must be the project's currency
 	Attributes Opt[[]string]        `json:"attributes,omitzero" null:"keep" max:"255"`
 	Metadata   Opt[Raw]             `json:"metadata,omitzero" null:"keep"`
 	ImageURL   Opt[string]          `json:"image_url,omitzero" null:"keep"`
@@ -72,13 +71,13 @@ type SKUPut struct {
 	Metadata   Opt[Raw]    `json:"metadata,omitzero" null:"keep"`
 }
 
-// Kinds of what a line of an order is of.
+// Object types of order lines.
 const (
 	ObjectProduct = "product"
 	ObjectSKU     = "sku"
 )
 
-// Names under which the lists of this file carry their elements.
+// Values of data_ref for products and SKUs.
 const (
 	ListProducts = "products"
 	ListSKUs     = "skus"
@@ -95,7 +94,7 @@ type ProductCollection struct {
 	ID   string `json:"id"`
 	Name string `json:"name"`
 	Type string `json:"type"`
-	// Products are those of a static collection, Filter says which are in another.
+	// Products defines a static collection, and Filter a dynamic one.
 	Products  []CollectionItem `json:"products,omitempty"`
 	Filter    Raw              `json:"filter,omitempty"`
 	CreatedAt Time             `json:"created_at"`
@@ -103,7 +102,8 @@ type ProductCollection struct {
 	Object    string           `json:"object"` // products_collection
 }
 
-// ProductCollectionUpdate is the body of PUT /v1/product-collections/{id}, which changes the fields that it has.
+// ProductCollectionUpdate is the body of PUT /v1/product-collections/{id}. Absent fields are
+// unchanged.
 type ProductCollectionUpdate struct {
 	Name   string `json:"name,omitempty" max:"255"`
 	Filter Raw    `json:"filter,omitempty"`
@@ -127,13 +127,13 @@ type ProductCollectionCreate struct {
 	Filter   Raw              `json:"filter,omitempty"`
 }
 
-// CollectionProduct is an element of the list of what is in a collection: one of the two.
+// CollectionProduct is a collection member: either a product or a SKU.
 type CollectionProduct struct {
 	Product *Product
 	SKU     *SKU
 }
 
-// MarshalJSON writes the one that there is.
+// MarshalJSON encodes whichever field is set.
 func (p CollectionProduct) MarshalJSON() ([]byte, error) {
 	if p.SKU != nil {
 		return marshalPlain(p.SKU)
@@ -141,7 +141,7 @@ func (p CollectionProduct) MarshalJSON() ([]byte, error) {
 	return marshalPlain(p.Product)
 }
 
-// UnmarshalJSON tells them apart by their object field.
+// UnmarshalJSON selects the type by the "object" field.
 func (p *CollectionProduct) UnmarshalJSON(b []byte) error {
 	var kind struct {
 		Object string `json:"object"`

@@ -15,10 +15,10 @@ type PromotionTier struct {
 	ID     string `json:"id"`
 	Name   string `json:"name"`
 	Banner string `json:"banner"`
-	// Action is what it gives.
+	// Action holds the discount.
 	Action   PromotionAction `json:"action"`
 	Metadata Raw             `json:"metadata"`
-	// Hierarchy is its place among the tiers of its campaign, 1 for the first.
+	// Hierarchy is the tier's position in its campaign, from 1.
 	Hierarchy  int64              `json:"hierarchy"`
 	CampaignID string             `json:"campaign_id"`
 	Campaign   *PromotionCampaign `json:"campaign,omitempty"`
@@ -26,10 +26,10 @@ type PromotionTier struct {
 	CategoryID Nullable           `json:"category_id"`
 	Active     bool               `json:"active"`
 	StartDate  Time               `json:"start_date,omitzero"`
-	// ExpirationDate is the first instant at which it is over.
+	// ExpirationDate is the exclusive end of validity.
 	ExpirationDate Time `json:"expiration_date,omitzero"`
 	Schedule
-	// Limits are ours: they count this tier alone.
+	// Limits apply to this tier only. Scrip extension.
 	Limits               []CampaignLimit   `json:"limits,omitempty"`
 	Summary              *PromotionSummary `json:"summary,omitempty"`
 	ValidationAssignment *Assignments      `json:"validation_rule_assignments,omitempty"`
@@ -41,12 +41,12 @@ type PromotionTier struct {
 	Notices []string `json:"notices,omitempty"`
 }
 
-// PromotionAction is what a tier gives.
+// PromotionAction holds a tier's discount.
 type PromotionAction struct {
 	Discount *Discount `json:"discount,omitempty"`
 }
 
-// PromotionCampaign is what a tier says of its campaign.
+// PromotionCampaign is the campaign summary embedded in a tier.
 type PromotionCampaign struct {
 	ID             string `json:"id"`
 	StartDate      Time   `json:"start_date,omitzero"`
@@ -56,18 +56,18 @@ type PromotionCampaign struct {
 	Object string `json:"object"` // campaign
 }
 
-// PromotionSummary is what became of a tier since its creation.
+// PromotionSummary holds a tier's lifetime totals.
 type PromotionSummary struct {
 	Redemptions PromotionRedemptions `json:"redemptions"`
 	Orders      *PromotionOrders     `json:"orders,omitempty"`
 }
 
-// PromotionRedemptions counts them without those that were rolled back.
+// PromotionRedemptions counts redemptions net of rollbacks.
 type PromotionRedemptions struct {
 	Total int64 `json:"total_redeemed"`
 }
 
-// PromotionOrders has what the tier took off orders, in minor units.
+// PromotionOrders holds a tier's total discount in minor units.
 type PromotionOrders struct {
 	DiscountAmount int64 `json:"total_discount_amount"`
 }
@@ -92,8 +92,8 @@ type PromotionTierCreate struct {
 	IgnoredLimit string `json:"-"`
 }
 
-// PromotionTierUpdate is the body of PUT /v1/promotions/tiers/{id}. What it names is replaced
-// as a whole; null clears a field.
+// PromotionTierUpdate is the body of PUT /v1/promotions/tiers/{id}. Fields present are replaced;
+// null clears one.
 type PromotionTierUpdate struct {
 	Name              Opt[string]            `json:"name,omitzero" null:"keep" max:"255"`
 	Banner            Opt[string]            `json:"banner,omitzero" null:"keep"`
@@ -110,18 +110,18 @@ type PromotionTierUpdate struct {
 	ValidityHours     Opt[ValidityHours]     `json:"validity_hours,omitzero" null:"keep"`
 	Limits            Opt[[]CampaignLimit]   `json:"limits,omitzero" null:"keep"`
 	Copied
-	// ValidationRules has the id of the one validation rule of the tier's own.
+	// ValidationRules holds the ID of the tier's own validation rule.
 	ValidationRules Opt[[]string] `json:"validation_rules,omitzero" null:"keep" max:"255"`
 	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
 	IgnoredLimit string `json:"-"`
 }
 
-// PromotionTiers are the tiers of a campaign in the campaign's own answer and request.
+// PromotionTiers lists the tiers in a CampaignCreate.
 type PromotionTiers struct {
 	Tiers []PromotionTierCreate `json:"tiers,omitempty"`
 }
 
-// CampaignTiers is the list of tiers that a campaign's answer has.
+// CampaignTiers lists the tiers in a campaign response.
 type CampaignTiers struct {
 	Object  string          `json:"object"` // list
 	DataRef string          `json:"data_ref"`
@@ -130,17 +130,17 @@ type CampaignTiers struct {
 	HasMore bool            `json:"has_more"`
 }
 
-// PromotionValidation is the answer of POST /v1/promotions/validation: the offers that apply
-// to an order now, each to the order as it came, the best first.
+// PromotionValidation is the response to POST /v1/promotions/validation: the applicable offers,
+// each evaluated independently, best first.
 type PromotionValidation struct {
 	Valid      bool             `json:"valid"`
 	Promotions []PromotionOffer `json:"promotions"`
 	TrackingID string           `json:"tracking_id,omitempty"`
-	// AsOf is ours: the instant for which the answer holds.
+	// AsOf is the evaluation time. Scrip extension.
 	AsOf Time `json:"as_of,omitzero"`
 }
 
-// PromotionOffer is a tier that applies, and what the order would be with it alone.
+// PromotionOffer is an applicable tier, and the order with only that tier applied.
 type PromotionOffer struct {
 	Valid                 bool             `json:"valid"`
 	ID                    string           `json:"id"`
@@ -159,8 +159,8 @@ type PromotionOffer struct {
 	Object                string           `json:"object"` // promotion_tier
 }
 
-// TierValidation is the answer of POST /v1/promotions/tiers/{id}/validation. Where the tier does not apply, it has
-// no order, and Error says why.
+// TierValidation is the response to POST /v1/promotions/tiers/{id}/validation. If the tier does not
+// apply, Order is nil and Error is set.
 type TierValidation struct {
 	PromotionOffer
 	TrackingID     string          `json:"tracking_id,omitempty"`
@@ -170,7 +170,7 @@ type TierValidation struct {
 	Error          *Error          `json:"error,omitempty"`
 }
 
-// append leaves it to the standard encoder: tiers are rare among redemptions.
+// append uses encoding/json, since tier redemptions are rare.
 func (v *PromotionTier) append(w *writer) {
 	text, err := marshalPlain(v)
 	if err != nil {
@@ -179,7 +179,7 @@ func (v *PromotionTier) append(w *writer) {
 	w.buf = append(w.buf, text...)
 }
 
-// HierarchyManual is the order of the tiers in a stack: as they are listed.
+// HierarchyManual applies a stack's tiers in listed order.
 const HierarchyManual = "MANUAL"
 
 // PromotionStack is a list of tiers that are redeemed together, by one id.
@@ -208,8 +208,8 @@ type PromotionStackCreate struct {
 	Tiers *StackTiers `json:"tiers"`
 }
 
-// PromotionStackUpdate is the body of PUT /v1/promotions/{campaignId}/stacks/{stackId}. What it
-// names is replaced as a whole.
+// PromotionStackUpdate is the body of PUT /v1/promotions/{campaignId}/stacks/{stackId}. Fields
+// present are replaced.
 type PromotionStackUpdate struct {
 	Name  Opt[string] `json:"name,omitzero" null:"keep" max:"255"`
 	Tiers *StackTiers `json:"tiers,omitempty"`

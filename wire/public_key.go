@@ -1,14 +1,14 @@
 package wire
 
-// PublicKeys is what a project lets pages in shoppers' browsers do with public keys. Ours.
+// PublicKeys holds a project's policy for public (browser) keys. Scrip extension.
 type PublicKeys struct {
-	// Origins are the web sites whose pages may use them, as in https://shop.example.
+	// Origins lists allowed origins, such as https://shop.example.
 	Origins []string `json:"origins"`
-	// Allow has what they may do beside validating: redeem, reserve.
+	// Allow lists operations allowed besides validation: redeem, reserve.
 	Allow []string `json:"allow"`
 }
 
-// PublicKeysUpdate replaces the lists that it has.
+// PublicKeysUpdate replaces the lists present.
 type PublicKeysUpdate struct {
 	Origins Opt[[]string] `json:"origins,omitzero" null:"keep" max:"255"`
 	Allow   Opt[[]string] `json:"allow,omitzero" null:"keep" max:"64"`
@@ -16,11 +16,11 @@ type PublicKeysUpdate struct {
 
 // CustomerTokenCreate is the body of POST /v1/customers/{customerId}/token.
 type CustomerTokenCreate struct {
-	// TTL is how many seconds the token lasts; absent means a quarter of an hour.
+	// TTL is the token's lifetime in seconds. It defaults to 15 minutes.
 	TTL Opt[int64] `json:"ttl,omitzero"`
 }
 
-// CustomerToken proves to public keys which customer a page is open for. Ours.
+// CustomerToken authenticates a customer in public key requests. Scrip extension.
 type CustomerToken struct {
 	Token      string `json:"token"`
 	CustomerID string `json:"customer_id"`
@@ -28,18 +28,18 @@ type CustomerToken struct {
 	Object     string `json:"object"` // customer_token
 }
 
-// Guesser is a network, a customer or a public key with codes that were refused without a
-// reason. Ours.
+// Guesser is a network, customer or public key tracked by brute-force protection for codes declined
+// without a reason. Scrip extension.
 type Guesser struct {
-	ID string `json:"id"` // to forget it by
-	// One of these says who it is.
+	ID string `json:"id"` // used to clear the entry
+	// One of these identifies the source.
 	Network    string `json:"network,omitempty"`
 	CustomerID string `json:"customer_id,omitempty"`
 	KeyID      string `json:"key_id,omitempty"`
 
 	WrongGuesses int64 `json:"wrong_guesses"`
 	Since        Time  `json:"since"`
-	// StoppedUntil is until when its requests are refused; absent while they are not.
+	// StoppedUntil is the end of the block, if blocked.
 	StoppedUntil Time   `json:"stopped_until,omitzero"`
 	Object       string `json:"object"` // guesser
 }

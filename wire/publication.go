@@ -1,19 +1,18 @@
 package wire
 
-// ListPublications is the key of a list of them.
+// ListPublications is the data_ref of publication lists.
 const ListPublications = "publications"
 
-// PublicationCreate is the body of POST /v1/publications: a code, or codes of a campaign,
-// become a customer's.
+// PublicationCreate is the body of POST /v1/publications, which assigns codes to a customer.
 type PublicationCreate struct {
 	Customer *Customer `json:"customer,omitempty"`
-	// Voucher or Campaign. Each may be a text, or a whole object as it was read.
+	// Set Voucher or Campaign. Each may be a string or an echoed object.
 	Voucher  *PublishedVoucher  `json:"voucher,omitempty"`
 	Campaign *PublishedCampaign `json:"campaign,omitempty"`
-	// SourceID names the publication: a second one with it is answered with the first.
+	// SourceID deduplicates the publication: a repeat returns the first response.
 	SourceID string `json:"source_id,omitempty" max:"255"`
-	// JoinOnce gives a customer who has a code of the campaign that code again. The campaign
-	// may say so, too.
+	// JoinOnce returns the customer's existing code of the campaign, if any. The campaign can also
+	// enable this.
 	JoinOnce bool   `json:"join_once,omitempty"`
 	Channel  string `json:"channel,omitempty" max:"255"`
 	Metadata Raw    `json:"metadata,omitempty"`
@@ -24,20 +23,20 @@ type PublishedVoucher struct {
 	Code string `json:"code,omitempty" max:"1024"`
 }
 
-// PublishedCampaign names a campaign, and says how many of its codes are wanted.
+// PublishedCampaign selects a campaign and the number of codes to assign.
 type PublishedCampaign struct {
 	Name  string     `json:"name,omitempty"` // or the id
 	ID    string     `json:"id,omitempty" max:"255"`
 	Count Opt[int64] `json:"count,omitzero"` // absent: 1
 }
 
-// byName is an object that may be said by its name alone.
+// byName is an object that can be abbreviated to a JSON string.
 type byName interface{ nameAlone() *string }
 
 func (v *PublishedVoucher) nameAlone() *string  { return &v.Code }
 func (c *PublishedCampaign) nameAlone() *string { return &c.Name }
 
-// Publication is what gave codes to a customer.
+// Publication records an assignment of codes to a customer.
 type Publication struct {
 	ID         string       `json:"id"`
 	Object     string       `json:"object"` // publication
@@ -50,15 +49,15 @@ type Publication struct {
 	Result     string       `json:"result"` // SUCCESS
 	Customer   *PublishedTo `json:"customer"`
 	VouchersID []string     `json:"vouchers_id"`
-	// Voucher is the one code, Vouchers has the texts of several.
+	// Voucher is set for one code, and Vouchers for several.
 	Voucher  *Voucher `json:"voucher,omitempty"`
 	Vouchers []string `json:"vouchers,omitempty"`
-	// Replayed is ours: the customer had this already, and nothing was changed.
+	// Replayed reports that the assignment already existed; nothing changed. Scrip extension.
 	Replayed bool `json:"replayed,omitempty"`
 }
 
-// PublishedTo is the customer of a publication. Strict clients require the last three, which are
-// null: the customer has them.
+// PublishedTo is the customer of a publication. The last three fields are always null, but strict
+// clients require them.
 type PublishedTo struct {
 	SimpleCustomer
 	Summary   *struct{} `json:"summary"`
@@ -86,7 +85,7 @@ const (
 // HeldRedeemable is a code in the wallet of a customer.
 type HeldRedeemable struct {
 	ID               string            `json:"id"`
-	CreatedAt        Time              `json:"created_at"` // when the customer got it
+	CreatedAt        Time              `json:"created_at"` // time of assignment
 	RedeemableID     string            `json:"redeemable_id"`
 	RedeemableObject string            `json:"redeemable_object"` // voucher
 	CustomerID       string            `json:"customer_id"`
@@ -98,7 +97,7 @@ type HeldRedeemable struct {
 	Object           string            `json:"object"` // redeemable_holder
 }
 
-// RedeemableDetails are the code itself, and whether it can be used now.
+// RedeemableDetails holds a code and its current status.
 type RedeemableDetails struct {
 	Type    string   `json:"type"` // voucher
 	Voucher *Voucher `json:"voucher"`

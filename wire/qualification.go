@@ -2,7 +2,7 @@ package wire
 
 import "reflect"
 
-// Scenarios of a qualification: which offers are looked at, and what they must meet.
+// Qualification scenarios, which select the candidate offers and the checks applied.
 const (
 	ScenarioAll                = "ALL"
 	ScenarioWallet             = "CUSTOMER_WALLET"
@@ -12,19 +12,18 @@ const (
 	ScenarioStacks             = "PROMOTION_STACKS"
 	ScenarioProductsCustomer   = "PRODUCTS_BY_CUSTOMER"
 	ScenarioDiscountByCustomer = "PRODUCTS_DISCOUNT_BY_CUSTOMER"
-	// ScenarioCampaigns is ours: campaigns alone, which an older path asks for.
+	// ScenarioCampaigns selects only campaigns, for a legacy endpoint. Scrip extension.
 	ScenarioCampaigns = "CAMPAIGNS"
 )
 
-// Orders of the offers in a qualification.
+// Sort orders of a qualification.
 const (
 	SortBestDeal  = "BEST_DEAL"
 	SortLeastDeal = "LEAST_DEAL"
 	SortNewest    = "DEFAULT"
 )
 
-// QualificationsMax is how many offers one answer has at most, and QualificationsDefault where
-// the request does not say.
+// Maximum and default number of offers per response.
 const (
 	QualificationsMax     = 50
 	QualificationsDefault = 5
@@ -43,9 +42,9 @@ type qualificationTerms struct {
 	Options  QualificationOptions `json:"options,omitzero"`
 }
 
-// QualificationOptions say how much of the answer is wanted.
+// QualificationOptions controls paging, filtering and sorting.
 type QualificationOptions struct {
-	// Limit above QualificationsMax is lowered.
+	// Limit is clamped to QualificationsMax.
 	Limit Opt[int64] `json:"limit,omitzero"`
 	// StartingAfter is MoreStartingAfter of the page before.
 	StartingAfter string `json:"starting_after,omitempty"`
@@ -53,7 +52,7 @@ type QualificationOptions struct {
 	SortingRule   string `json:"sorting_rule,omitempty" enum:"BEST_DEAL,LEAST_DEAL,DEFAULT"`
 }
 
-// qualificationPlans are made once: a shop asks with every cart that it shows.
+// qualificationPlans is precomputed because shops qualify every cart view.
 var qualificationPlans = map[reflect.Type]*plan{
 	reflect.TypeFor[qualificationTerms]():   newPlan(reflect.TypeFor[qualificationTerms]()),
 	reflect.TypeFor[QualificationOptions](): newPlan(reflect.TypeFor[QualificationOptions]()),
@@ -90,15 +89,15 @@ func (q *QualificationRequest) AppendJSON(dst []byte) []byte {
 	return append(dst, terms...)
 }
 
-// Qualification is the answer of POST /v1/qualifications.
+// Qualification is the response to POST /v1/qualifications.
 type Qualification struct {
 	Redeemables QualifiedList `json:"redeemables"`
-	// Near is ours: offers that the order would get if it cost more, the nearest first.
+	// Near lists offers that a larger order would qualify for, closest first. Scrip extension.
 	Near          []NearRedeemable `json:"near_redeemables,omitempty"`
 	TrackingID    string           `json:"tracking_id,omitempty"`
 	Order         *OrderCalculated `json:"order,omitempty"`
 	StackingRules StackingRules    `json:"stacking_rules"`
-	// AsOf is ours: the instant for which the answer holds.
+	// AsOf is the evaluation time. Scrip extension.
 	AsOf Time `json:"as_of,omitzero"`
 }
 
@@ -109,12 +108,12 @@ type QualifiedList struct {
 	Data    []Qualified `json:"data"`
 	Total   int64       `json:"total"`
 	HasMore bool        `json:"has_more"`
-	// MoreStartingAfter asks for the next page, as StartingAfter.
+	// MoreStartingAfter is the StartingAfter value for the next page.
 	MoreStartingAfter string `json:"more_starting_after,omitempty"`
 }
 
-// Qualified is an offer that the customer may use on the order: a voucher by its code, a
-// promotion tier or stack, or a campaign of which a code would do.
+// Qualified is an offer the customer can use on the order: a voucher, a promotion tier or stack, or
+// a campaign whose codes would apply.
 type Qualified struct {
 	ID           string           `json:"id"`
 	Object       string           `json:"object"`
@@ -132,7 +131,7 @@ type Qualified struct {
 	Assignments  *Assignments     `json:"validation_rules_assignments"`
 }
 
-// NearRedeemable is an offer that the order does not get yet.
+// NearRedeemable is an offer that the order almost qualifies for.
 type NearRedeemable struct {
 	ID         string    `json:"id"`
 	Object     string    `json:"object"`
@@ -140,8 +139,8 @@ type NearRedeemable struct {
 	Banner     string    `json:"banner,omitempty"`
 	CampaignID string    `json:"campaign_id,omitempty"`
 	Discount   *Discount `json:"discount,omitempty"`
-	// MissingAmount is how much more the order must cost, in minor units.
+	// MissingAmount is the shortfall in minor units.
 	MissingAmount int64 `json:"missing_amount"`
-	// Message says the same to a person, as "12.00 more".
+	// Message is the shortfall for display, such as "12.00 more".
 	Message string `json:"message"`
 }

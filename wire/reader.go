@@ -8,20 +8,20 @@ import (
 	"unicode/utf8"
 )
 
-// reader decodes one body. All decoders, the written-out ones and the generic
-// one, go through it, so that a rule about JSON stands in one place.
+// reader decodes one body. Handwritten and reflective decoders share it, so each JSON rule is
+// implemented once.
 type reader struct {
 	d    scanner
 	body []byte
 
-	line    int          // of the order that is read
-	amounts []lineAmount // of its lines so far, which came as text or with a fraction
+	line    int          // current order line
+	amounts []lineAmount // deferred line amounts
 
 	ignoredLimit string // path of the first field for which isIgnoredLimit holds
 }
 
-// newReader checks what concerns the body as a whole and points r at it. An
-// empty body counts as {}: the SDK sends none where all fields are optional.
+// start runs whole-body checks and resets r to body. An empty body counts as {}, since the SDK
+// sends none if all fields are optional.
 func (r *reader) start(body []byte) *FieldError {
 	if len(bytes.TrimLeft(body, " \t\r\n")) == 0 {
 		body = emptyObject
@@ -47,7 +47,7 @@ var (
 	unicodeEscape = []byte(`\u`)
 )
 
-// finish refuses what follows the value, and gives a syntax error its position.
+// finish rejects trailing data and adds the position to a syntax error.
 func (r *reader) finish(err *FieldError) *FieldError {
 	if err == nil {
 		if r.d.Skip() == io.EOF {
@@ -81,8 +81,8 @@ func position(body []byte) string {
 	return fieldErr("", "", " (line %d, column %d: %v)", line, column, bad).Message
 }
 
-// tooDeep walks the brackets outside strings. It trusts nothing about the
-// grammar: a malformed body is found out later.
+// tooDeep reports whether nesting exceeds DepthMax. It tolerates malformed JSON, which is rejected
+// later.
 func tooDeep(body []byte) bool {
 	depth := 0
 	for i := 0; i < len(body); i++ {
@@ -111,9 +111,8 @@ func stringEnd(body []byte, i int) int {
 	return i
 }
 
-// loneSurrogate reports a \ud800–\udfff that is not half of a pair. Such a
-// string has no UTF-8 form; the decoder below would put U+FFFD in its place and
-// two different codes would become one.
+// loneSurrogate reports whether body escapes an unpaired surrogate. Decoding would replace it with
+// U+FFFD, making distinct codes equal.
 func loneSurrogate(body []byte) bool {
 	for i := 0; i < len(body); i++ {
 		if body[i] != '\\' {

@@ -2,11 +2,9 @@ package wire
 
 import "cmp"
 
-// RedeemRequest is the body of POST /v1/redemptions, of POST /v1/validations
-// and of the older POST /v1/vouchers/{code}/redemption and …/validate, whose
-// code stands in the path. One value can be decoded into again and again and
-// keeps its memory; it must not be copied after Decode, because Order,
-// Customer and Session may point into it.
+// RedeemRequest is the body of POST /v1/redemptions and /v1/validations, and of the legacy POST
+// /v1/vouchers/{code}/redemption and …/validate. It reuses its memory across calls to Decode and
+// must not be copied afterwards, because Order, Customer and Session may point into it.
 type RedeemRequest struct {
 	Redeemables []Redeemable `json:"redeemables,omitempty"`
 	Order       *Order       `json:"order,omitempty"`
@@ -22,33 +20,33 @@ type RedeemRequest struct {
 	// IdempotencyKey is read in the items of a batch. Elsewhere the header
 	// carries it, and this field is ignored.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
-	// Session asks a validation to reserve, and tells a redemption what was reserved
-	// for it. The order's own session never stands in its way.
+	// Session makes a validation reserve, and identifies the reservation in a redemption. An order
+	// is never blocked by its own session.
 	Session *Session `json:"session,omitempty"`
-	// Identifiers are ours: what limits with ScopePerIdentifier count by, such as
-	// {"device": "a81f"}.
+	// Identifiers holds the values for ScopePerIdentifier limits, such as {"device": "a81f"}. Scrip
+	// extension.
 	Identifiers Identifiers `json:"identifiers,omitempty"`
-	// Dry is ours: the answer is what would happen, and nothing does.
+	// Dry returns the result without applying it. Scrip extension.
 	Dry bool `json:"dry,omitempty"`
-	// Past is ours: it is from before the shop moved here, and counts for its customer alone. CreatedAt says when it was;
-	// without Past or Sold it is ignored.
+	// Past marks a historical redemption at CreatedAt, which counts only for its customer.
+	// CreatedAt is ignored without Past or Sold. Scrip extension.
 	Past      bool `json:"past,omitempty"`
 	CreatedAt Time `json:"created_at,omitzero"`
-	// Now is ours: the instant to decide for, where nothing is changed. Absent for the
-	// present.
+	// Now overrides the evaluation time of a read-only request. Scrip extension.
 	Now Time `json:"now,omitzero"`
-	// Sold is ours: the shop has made the sale already, and each redeemable says what it gave. CreatedAt says when.
+	// Sold reports an offline sale completed at CreatedAt. Each redeemable carries the amount
+	// granted. Scrip extension.
 	Sold bool `json:"sold,omitempty"`
 
 	order    Order
 	customer Customer
 	session  Session
 	space    []byte // canonical bytes of this request
-	in       reader // lives here so that it is not allocated for each body
+	in       reader // embedded to avoid an allocation
 }
 
-// ValidateRequest and ExplainRequest are the same shape: whoever validated redeems
-// by sending the same body to the other path.
+// ValidateRequest and ExplainRequest share RedeemRequest's body, so a validated request can be
+// redeemed unchanged.
 type (
 	ValidateRequest = RedeemRequest
 	ExplainRequest  = RedeemRequest
@@ -88,7 +86,7 @@ func (r *RedeemRequest) Decode(body []byte) error {
 	return nil
 }
 
-// placePIN gives what the body says of a PIN to the one voucher that it names.
+// placePIN moves top-level PIN fields to the only redeemable.
 func (r *RedeemRequest) placePIN() *FieldError {
 	if r.PIN == "" && !r.Scanned {
 		return nil
@@ -106,8 +104,8 @@ func (r *RedeemRequest) placePIN() *FieldError {
 	return nil
 }
 
-// placeUse gives what the body asks of a card to the one voucher that it names: passed over,
-// the card would pay all.
+// placeUse moves a top-level gift or reward to the only redeemable. If it were ignored, the card
+// would pay in full.
 func (r *RedeemRequest) placeUse() *FieldError {
 	if !r.Gift.Credits.Set && r.Reward == (RewardUse{}) {
 		return nil
@@ -115,7 +113,7 @@ func (r *RedeemRequest) placeUse() *FieldError {
 	one := &r.Redeemables[0]
 	for i := range r.Redeemables {
 		if v := &r.Redeemables[i]; v.Gift.Credits.Set || v.Reward != (RewardUse{}) {
-			one = v // it is said where it belongs
+			one = v // the redeemable's own value wins
 		}
 	}
 	switch {
@@ -131,12 +129,12 @@ func (r *RedeemRequest) placeUse() *FieldError {
 	return nil
 }
 
-// DecodeFor reads a body of the older paths, where code stands in the path.
+// DecodeFor decodes a legacy request whose code is in the path.
 func (r *RedeemRequest) DecodeFor(code string, body []byte) error {
 	return r.DecodeForA(ObjectVoucher, code, body)
 }
 
-// DecodeForA is DecodeFor for what the path names by its id, such as a promotion tier.
+// DecodeForA is like DecodeFor for any object in the path, such as a promotion tier.
 func (r *RedeemRequest) DecodeForA(object, id string, body []byte) error {
 	if err := r.decodeBody(body); err != nil {
 		return err
@@ -152,8 +150,7 @@ func (r *RedeemRequest) DecodeForA(object, id string, body []byte) error {
 	return nil
 }
 
-// DecodeCart reads a body that asks what applies to an order. What it names as redeemables is
-// left out.
+// DecodeCart decodes a qualification body, discarding any redeemables.
 func (r *RedeemRequest) DecodeCart(body []byte) error {
 	if err := r.decodeBody(body); err != nil {
 		return err
@@ -244,25 +241,26 @@ const (
 
 var redeemableObjects = []string{ObjectVoucher, ObjectPromotionTier, ObjectPromotionStack}
 
-// Redeemable names what is to be redeemed: the code of a voucher, or the id of a promotion.
+// Redeemable identifies a voucher by code or a promotion by ID.
 type Redeemable struct {
 	Object string    `json:"object"`
 	ID     string    `json:"id"`
 	Gift   GiftUse   `json:"gift,omitzero"`
 	Reward RewardUse `json:"reward,omitzero"`
-	// PIN is ours: that of a card which has one. Scanned says that the card was read and not typed, so that it needs none.
-	// Neither is part of what makes a request the same.
+	// PIN is the card's PIN. Scanned reports that the card was scanned and needs none. Neither is
+	// part of the idempotency fingerprint. Scrip extension.
 	PIN     string `json:"pin,omitempty"`
 	Scanned bool   `json:"scanned,omitempty"`
-	// Given is ours: what the code took off in a sale that is made already. A gift card says that in Gift.
+	// Given is the discount granted in an offline sale. Gift cards use Gift instead. Scrip
+	// extension.
 	Given *Given `json:"given,omitempty"`
 }
 
-// GiftUse asks for a part of a gift card's balance. Without Credits the order's
-// amount is the maximum, and the balance is what it can be paid with.
+// GiftUse requests part of a gift card's balance. Without Credits, the card pays as much of the
+// order as it can.
 type GiftUse struct {
 	Credits Opt[int64] `json:"credits,omitzero"`
-	// Currency is ours: that of the card. Another one is refused.
+	// Currency must match the card's currency. Scrip extension.
 	Currency string `json:"currency,omitempty" check:"currency"`
 }
 
@@ -317,7 +315,6 @@ func (v *GiftUse) decode(r *reader) *FieldError {
 	return f.err
 }
 
-// redeemables reads the list.
 func (r *reader) redeemables(dst *[]Redeemable) *FieldError {
 	list := r.array(RedeemablesMax)
 	for list.next() {

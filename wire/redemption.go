@@ -19,10 +19,10 @@ type Redemption struct {
 	CustomerID Nullable `json:"customer_id"`
 	TrackingID Nullable `json:"tracking_id"`
 	Metadata   Raw      `json:"metadata"`
-	// Amount is what was taken from a gift card, in minor units, or the points of a
-	// loyalty card. Other redemptions have none: what they took off is in Order.
+	// Amount is the gift card debit in minor units, or the points spent. Discounts are reported in
+	// Order instead.
 	Amount Opt[int64] `json:"amount,omitzero"`
-	// Parent is the redemption of the stack that this one belongs to.
+	// Parent is the ID of the stack's parent redemption.
 	Parent         Nullable         `json:"redemption"`
 	Result         string           `json:"result"`
 	Status         string           `json:"status"`
@@ -31,43 +31,43 @@ type Redemption struct {
 	Order          *OrderCalculated `json:"order"`
 	Channel        Channel          `json:"channel"`
 	Customer       *SimpleCustomer  `json:"customer"`
-	// RelatedObjectType is redemption for one that stands for a stack.
+	// RelatedObjectType is "redemption" for a parent redemption.
 	RelatedObjectType string       `json:"related_object_type"`
 	RelatedObjectID   string       `json:"related_object_id"`
 	Gift              *GiftTaken   `json:"gift,omitempty"`
 	LoyaltyCard       *LoyaltyCard `json:"loyalty_card,omitempty"`
-	// Reward is what the points of a loyalty card were spent for, a RedeemedReward.
+	// Reward is the RedeemedReward bought with the points.
 	Reward  *Raw     `json:"reward,omitempty"`
 	Voucher *Voucher `json:"voucher,omitempty"`
-	// PromotionTier is there instead of Voucher where no code was needed.
+	// PromotionTier replaces Voucher for promotions.
 	PromotionTier *PromotionTier `json:"promotion_tier,omitempty"`
-	// IdempotencyKey is ours: the key that the POST answered here carried, in its
-	// header or its item of a batch. No other answer has it, nor one to a request
-	// whose key was taken from a field of its body: the server keeps a hash only.
+	// IdempotencyKey echoes the key from this POST's header or batch item. It is absent from other
+	// responses and for keys derived from body fields, since the server stores only a hash. Scrip
+	// extension.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
-	// Replayed is ours: this answer repeats an earlier one of the same key.
+	// Replayed marks a replay of an earlier response for the same key. Scrip extension.
 	Replayed bool `json:"replayed,omitempty"`
-	// Dry is ours: nothing of this happened, and there is no id.
+	// Dry marks a dry run, which has no effect and no ID. Scrip extension.
 	Dry bool `json:"dry,omitempty"`
-	// Past is ours: it is from before the shop moved here.
+	// Past marks a historical redemption from before the migration to Scrip. Scrip extension.
 	Past bool `json:"past,omitempty"`
-	// RolledBackAmount is ours: what rollbacks have given back of Amount.
+	// RolledBackAmount is the part of Amount refunded by rollbacks. Scrip extension.
 	RolledBackAmount Opt[int64] `json:"rolled_back_amount,omitzero"`
-	// ReturnedDiscount is ours: by how much a discount that still stands is smaller, since goods came back.
+	// ReturnedDiscount is the reduction of an active discount due to returns. Scrip extension.
 	ReturnedDiscount int64 `json:"returned_discount_amount,omitempty"`
-	// ReplacedBy is ours: the order was changed since, and this redemption has its place.
+	// ReplacedBy is the redemption that replaced this one after an order change. Scrip extension.
 	ReplacedBy string `json:"replaced_by,omitempty"`
-	// BranchID and TillID are ours: where it was done.
+	// BranchID and TillID identify the location. Scrip extension.
 	BranchID string `json:"branch_id,omitempty"`
 	TillID   string `json:"till_id,omitempty"`
 }
 
-// GiftTaken is what a redemption took from a gift card, or a rollback gave back.
+// GiftTaken is the amount debited from or refunded to a gift card.
 type GiftTaken struct {
 	Amount int64 `json:"amount"`
 }
 
-// Channel is who asked: the application id of the key, or the id of a member of the team.
+// Channel identifies the caller by application ID or team member ID.
 type Channel struct {
 	ID   string `json:"channel_id"`
 	Type string `json:"channel_type"` // API
@@ -83,41 +83,44 @@ type SimpleCustomer struct {
 	Object   string `json:"object"` // customer
 }
 
-// RedeemResponse is the answer of POST /v1/redemptions.
+// RedeemResponse is the response to POST /v1/redemptions.
 type RedeemResponse struct {
 	// Redemptions has one for each code, in the order in which they were applied.
 	Redemptions []Redemption `json:"redemptions"`
-	// Parent stands for all of them, and is what is rolled back to give them all back.
-	// One code alone has none.
+	// Parent represents the stack; rolling it back rolls back every child. It is nil for a single
+	// code.
 	Parent *Redemption `json:"parent_redemption,omitempty"`
 	// Order is the order after all of them.
 	Order *OrderCalculated `json:"order,omitempty"`
-	// Inapplicable and Skipped are what was left out. With DefaultsVoucherify they are there even if that is nothing.
+	// Inapplicable and Skipped list the redeemables not applied. With DefaultsVoucherify they are
+	// present even when empty.
 	Inapplicable []RedeemableResult `json:"inapplicable_redeemables,omitzero" none:"absent"`
 	Skipped      []RedeemableResult `json:"skipped_redeemables,omitzero" none:"absent"`
-	// DifferenceDue is what the customer still has to pay after a change of the order, below zero what she gets back.
-	// CreditsDue is the same for gift cards, which have moved already. No other answer has them.
+	// DifferenceDue is the amount owed by the customer after an order change, negative for a
+	// refund. CreditsDue is the equivalent, already settled, for gift cards. Only order changes set
+	// them.
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`
 	CreditsDue    Opt[int64] `json:"credits_due,omitzero"`
-	// RolledBackDue is the part of both that rollbacks had given back since she paid.
+	// RolledBackDue is the part of both that rollbacks refunded since payment.
 	RolledBackDue Opt[int64] `json:"rolled_back_due,omitzero"`
-	// SpentOfCards is what their holders have spent of the sold gift cards that the change ends. DifferenceDue does not count it.
+	// SpentOfCards is the amount already spent from sold gift cards that the change cancels.
+	// DifferenceDue excludes it.
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
-	// BeyondLimit is ours: what of a sale that is made already is no redemption.
+	// BeyondLimit lists the parts of an offline sale that could not be redeemed. Scrip extension.
 	BeyondLimit []BeyondLimit `json:"beyond_limit,omitempty"`
 }
 
-// Replayed reports that nothing was redeemed now: the answer repeats that to an earlier request with the
-// same key, or where the project knows orders by their number, for the same order.
+// Replayed reports whether the response replays an earlier one with the same idempotency key or, if
+// the project deduplicates by order number, the same order.
 func (v *RedeemResponse) Replayed() bool {
-	if len(v.Redemptions) == 0 { // a change has taken all codes off its order
+	if len(v.Redemptions) == 0 { // an order change removed all codes
 		return v.Parent != nil && v.Parent.Replayed
 	}
 	return v.Redemptions[0].Replayed
 }
 
-// AppendMinimal appends what "Prefer: return=minimal" asks for: the same shape
-// with only ids, code, result, status, amounts and key.
+// AppendMinimal appends the "Prefer: return=minimal" form: only IDs, code, result, status, amounts
+// and key.
 func (v *Redemption) AppendMinimal(dst []byte) []byte {
 	w := writer{buf: dst}
 	v.appendMinimal(&w)
@@ -166,8 +169,7 @@ func (v *Redemption) appendMinimal(w *writer) {
 	w.close()
 }
 
-// AppendMinimal appends the answer's minimal form. The order stands in the
-// redemptions and is not repeated.
+// AppendMinimal appends the minimal form, in which the order appears only within the redemptions.
 func (a *RedeemResponse) AppendMinimal(dst []byte) []byte {
 	w := writer{buf: dst}
 	w.open()

@@ -6,19 +6,18 @@ const (
 	OperationValidation = "validation"
 )
 
-// Refusal is one redemption that was refused, as the node that refused it
-// keeps it in memory. A refusal changes nothing, so it is in no list of redemptions.
+// Refusal is a declined redemption, held in the memory of the node that declined it. Declines
+// change no state and do not appear in redemption lists.
 type Refusal struct {
 	Object string `json:"object"` // refusal
-	// Key and LimitScope are those of the error that was answered.
+	// Key and LimitScope are from the returned error.
 	Key        string `json:"key"`
 	LimitScope string `json:"limit_scope,omitempty"`
-	// Cause is a limit's scope or one of the Cause constants; empty where the key says all that is known.
+	// Cause refines Key with a limit scope or a Cause constant, if known.
 	Cause string `json:"cause,omitempty"`
-	// ValidationRuleID is the validation rule that refused.
+	// ValidationRuleID identifies the failed validation rule.
 	ValidationRuleID string `json:"validation_rule_id,omitempty"`
-	// CodeLastFour are the last four characters of the code that was asked for;
-	// absent for a short one.
+	// CodeLastFour is the end of the requested code. It is absent for short codes.
 	CodeLastFour  string `json:"code_last_four,omitempty"`
 	VoucherID     string `json:"voucher_id,omitempty"`
 	CampaignID    string `json:"campaign_id,omitempty"`
@@ -27,66 +26,65 @@ type Refusal struct {
 	BranchID      string `json:"branch_id,omitempty"`
 	RequestID     string `json:"request_id,omitempty"`
 	CreatedAt     Time   `json:"created_at"`
-	// HasOrder is for the team: an order of that number is known. A refused request makes none.
+	// HasOrder reports, for team members, whether an order with this number exists. A decline does
+	// not create one.
 	HasOrder bool `json:"has_order,omitempty"`
 }
 
-// RefusalsKept says how far a list of refusals reaches.
+// RefusalsKept describes the coverage of a list of declines.
 type RefusalsKept struct {
-	// Since is when the node that started last began to keep them.
+	// Since is when the most recently started node began recording.
 	Since Time `json:"since"`
-	// Dropped counts the refusals since then that newer ones have replaced.
+	// Dropped counts the entries evicted since then.
 	Dropped int64 `json:"dropped"`
-	// MissingNodes are nodes that did not answer: what they refused is not in the list. It is a
-	// pointer, since programs compare values of this type.
+	// MissingNodes lists unresponsive nodes, whose declines are missing. The pointer keeps the type
+	// comparable.
 	MissingNodes *[]string `json:"missing_nodes,omitempty"`
 }
 
-// RefusalCounts is the answer of GET /v1/refusals/counts: the counters of all nodes.
+// RefusalCounts is the response to GET /v1/refusals/counts: the counters of all nodes.
 type RefusalCounts struct {
 	Object  string         `json:"object"`   // list
 	DataRef string         `json:"data_ref"` // data
 	Data    []RefusalCount `json:"data"`
 	// Total is the sum of all counts, not the number of rows.
 	Total int64 `json:"total"`
-	// AsOf is the instant of the answer: every refusal before it is counted, but
-	// for MayMissSeconds.
+	// AsOf is the time up to which counts are complete, apart from MayMissSeconds.
 	AsOf Time `json:"as_of"`
-	// Since is the earliest instant of which all counters are kept still.
+	// Since is the earliest time for which all counters are retained.
 	Since Time `json:"since"`
-	// MayMissSeconds is how many seconds of refusals crashes may have taken out of
-	// the range; 0 means that every one is counted.
+	// MayMissSeconds is how many seconds of the range may have been lost in crashes. 0 means none.
 	MayMissSeconds int64 `json:"may_miss_seconds"`
-	// MissingNodes are nodes that did not answer: what they refused is not counted.
+	// MissingNodes lists unresponsive nodes, whose declines are not counted.
 	MissingNodes []string `json:"missing_nodes,omitempty"`
 }
 
-// RefusalCount counts the refusals of one step of time, campaign, key and
-// operation.
+// RefusalCount counts declines per time bucket, campaign, key and operation.
 type RefusalCount struct {
-	// Time is when the step begins; absent when the whole range is one step.
+	// Time is the start of the bucket. It is absent if the range is one bucket.
 	Time       Time   `json:"time,omitzero"`
 	CampaignID string `json:"campaign_id,omitempty"`
 	Key        string `json:"key"`
-	// Cause is that of Refusal, where causes are told apart.
+	// Cause is as in Refusal, when grouping by cause.
 	Cause string `json:"cause,omitempty"`
 	// Operation is OperationRedemption or OperationValidation.
 	Operation string `json:"operation"`
 	Count     int64  `json:"count"`
 }
 
-// Causes tell refusals of one key apart. A limit that is reached, or whose rest is reserved, has its scope for a cause.
+// Causes distinguish declines with the same key. For an exhausted or fully reserved limit, the
+// cause is its scope.
 const (
-	CauseLeastAmount   = "least_amount"   // the cart was worth too little
-	CauseLeastQuantity = "least_quantity" // it had too few articles
-	CauseTooMuch       = "too_much"       // it was above a largest amount or quantity
-	CauseGoodsMissing  = "goods_missing"  // it had none of the goods that the code is for
-	CauseGoodsExcluded = "goods_excluded" // it had goods that the code does not go with
-	CauseFirstOrder    = "first_order"    // the code is for first orders, and the customer had ordered before
+	CauseLeastAmount   = "least_amount"   // below the minimum amount
+	CauseLeastQuantity = "least_quantity" // below the minimum quantity
+	CauseTooMuch       = "too_much"       // above a maximum amount or quantity
+	CauseGoodsMissing  = "goods_missing"  // no eligible items
+	CauseGoodsExcluded = "goods_excluded" // contains excluded items
+	CauseFirstOrder    = "first_order"    // not the customer's first order
 	CauseRule          = "rule"           // another condition of a validation rule
 	CauseOtherHolder   = "other_holder"   // the code belongs to another customer
-	CauseCodeOff       = "code_off"       // the code itself is switched off, not its campaign
-	CauseCodeNotBegun  = "code_not_begun" // it has a first day of its own
-	CauseCodeEnded     = "code_ended"     // it has an end of its own
+	CauseCodeOff       = "code_off"       // the code itself is disabled
+	CauseCodeNotBegun  = "code_not_begun" // before the code's own start date
+	CauseCodeEnded     = "code_ended"     // past the code's own expiration
 	CausePaused        = "paused"         // its campaign is paused
 )

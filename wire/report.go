@@ -3,8 +3,8 @@ package wire
 // ReportDaysMax is how many days one report has at most.
 const ReportDaysMax = 400
 
-// CampaignReport is the answer of GET /v1/campaigns/{id}/report: what happened on each day by the
-// clocks of the project, from maintained counters.
+// CampaignReport is the response to GET /v1/campaigns/{id}/report: daily counters in the project's
+// time zone.
 type CampaignReport struct {
 	Object     string `json:"object"` // campaign_report
 	CampaignID string `json:"campaign_id"`
@@ -12,16 +12,16 @@ type CampaignReport struct {
 	To         string `json:"to"`   // the last one
 	TimeZone   string `json:"time_zone"`
 	Currency   string `json:"currency"`
-	// GiftCurrency is that of GiftAmount and GiftReturned, where the campaign's cards have another one than the project.
+	// GiftCurrency is the currency of GiftAmount and GiftReturned, if not the project's.
 	GiftCurrency string `json:"gift_currency,omitempty"`
-	// OtherGifts are what cards in a third currency paid from From to To, less what was given back. They are in no other field.
+	// OtherGifts holds net card spend in other currencies, which no other field includes.
 	OtherGifts []CurrencyAmount `json:"other_gift_amounts,omitempty"`
-	// Days are all days from From to To, also those on which nothing happened.
+	// Days covers every day from From to To, including empty ones.
 	Days  []ReportDay `json:"days"`
 	Total ReportSums  `json:"total"`
-	// RefusalsSince is the earliest instant of which all refusals are counted still.
+	// RefusalsSince is the earliest time with complete decline counts.
 	RefusalsSince Time `json:"refusals_since"`
-	// MissingNodes did not answer: what they refused is not counted.
+	// MissingNodes lists unresponsive nodes, whose declines are not counted.
 	MissingNodes []string `json:"missing_nodes,omitempty"`
 	AsOf         Time     `json:"as_of"`
 }
@@ -32,8 +32,8 @@ type ReportDay struct {
 	ReportSums
 }
 
-// ReportSums are counts and sums in minor units. What was given back counts on the day on which
-// that happened, and is in none of the other fields.
+// ReportSums holds counts and totals in minor units. Refunds count on the day they occur and do not
+// reduce other fields.
 type ReportSums struct {
 	Issued           int64 `json:"issued_count"`
 	HandedOut        int64 `json:"handed_out_count"`
@@ -48,7 +48,7 @@ type ReportSums struct {
 	OrderReturned    int64 `json:"order_returned_amount"`
 }
 
-// Add adds what another day had.
+// Add adds o to s.
 func (s *ReportSums) Add(o *ReportSums) {
 	s.Issued += o.Issued
 	s.HandedOut += o.HandedOut
@@ -63,28 +63,29 @@ func (s *ReportSums) Add(o *ReportSums) {
 	s.OrderReturned += o.OrderReturned
 }
 
-// DiscountCosts is the answer of GET /v1/discount-costs: what discounts have taken off orders on some days, by the clocks of the project.
+// DiscountCosts is the response to GET /v1/discount-costs: discount totals for a date range in the
+// project's time zone.
 type DiscountCosts struct {
 	Object   string `json:"object"` // discount_costs
 	From     string `json:"from"`   // the first day
 	To       string `json:"to"`     // the last one
 	TimeZone string `json:"time_zone"`
 	Currency string `json:"currency"`
-	// Data has the campaigns that have cost something or got something back, the dearest first. A last row without a campaign has codes
-	// that belong to none, and campaigns that were deleted. The rows sum up to Total.
+	// Data lists campaigns with costs or refunds, highest first. A final row without a campaign
+	// covers standalone codes and deleted campaigns. The rows add up to Total.
 	Data  []CampaignCost `json:"data"`
 	Total DiscountSums   `json:"total"`
 	AsOf  Time           `json:"as_of"`
 }
 
-// CampaignCost is what the discounts of one campaign have cost.
+// CampaignCost is one campaign's discount cost.
 type CampaignCost struct {
 	CampaignID string `json:"campaign_id,omitempty"`
 	Campaign   string `json:"campaign,omitempty"`
 	DiscountSums
 }
 
-// DiscountSums are as in ReportSums. Cost is the first less the second.
+// DiscountSums holds totals as in ReportSums. Cost is DiscountAmount - DiscountReturned.
 type DiscountSums struct {
 	DiscountAmount   int64 `json:"discount_amount"`
 	DiscountReturned int64 `json:"discount_returned_amount"`

@@ -2,19 +2,20 @@ package wire
 
 import "encoding/json"
 
-// HeaderAsk says that a change is to wait for a second person if it needs one. Its value is the reason, percent-encoded.
+// HeaderAsk submits a change for approval if it requires one. Its value is the percent-encoded
+// reason.
 const HeaderAsk = "X-Scrip-Ask"
 
-// Releases say what a second person has to release in a project. A bound that is null asks for nobody.
+// Releases is a project's approval policy. A null threshold requires no approval.
 type Releases struct {
-	// Campaigns: one that starts, and one that runs and is to give more.
+	// Campaigns requires approval to start a campaign or make a running one more generous.
 	Campaigns   bool       `json:"campaigns"`
 	BudgetAbove Opt[int64] `json:"budget_above"`
 	CardAbove   Opt[int64] `json:"card_above"`
 	CodesAbove  Opt[int64] `json:"codes_above"`
 }
 
-// ReleasesUpdate changes those that it names; null switches one off.
+// ReleasesUpdate changes the fields present; null disables a threshold.
 type ReleasesUpdate struct {
 	Campaigns   Opt[bool]  `json:"campaigns,omitzero" null:"keep"`
 	BudgetAbove Opt[int64] `json:"budget_above,omitzero" null:"keep"`
@@ -22,7 +23,7 @@ type ReleasesUpdate struct {
 	CodesAbove  Opt[int64] `json:"codes_above,omitzero" null:"keep"`
 }
 
-// What a request is for.
+// Kinds of approval requests.
 const (
 	RequestCampaign = "campaign"
 	RequestBudget   = "budget"
@@ -35,7 +36,8 @@ const (
 // Values of Request.Status.
 const (
 	RequestWaiting = "waiting"
-	// RequestReleased is being carried out, or waits for its file: see Request.SendAgain.
+	// RequestReleased means approved, and either executing or awaiting its file. See
+	// Request.SendAgain.
 	RequestReleased  = "released"
 	RequestDone      = "done"
 	RequestFailed    = "failed"
@@ -45,7 +47,7 @@ const (
 	RequestExpired   = "expired"
 )
 
-// Request is something that one person has asked for, and another one decides.
+// Request is an approval request.
 type Request struct {
 	ID     string `json:"id"`
 	Object string `json:"object"` // request
@@ -53,33 +55,37 @@ type Request struct {
 	RequestSubject
 	Reason  string `json:"reason,omitempty"`
 	AskedBy Actor  `json:"asked_by"`
-	// AskedAs is the member of the team that a key counts as which has asked.
+	// AskedAs is the team member that a requesting API key is attributed to.
 	AskedAs *Actor `json:"asked_as,omitempty"`
-	// Mine: who reads it has asked. MayDecide: it waits, and she can release it.
+	// Mine reports that the caller is the requester. MayDecide reports that the request is pending
+	// and the caller can approve it.
 	Mine      bool   `json:"mine"`
 	MayDecide bool   `json:"may_decide"`
 	DecidedBy *Actor `json:"decided_by,omitempty"`
 	DecidedAt Time   `json:"decided_at,omitzero"`
-	// Answer is why it was declined, or could not be carried out.
+	// Answer is the reason it was declined or failed.
 	Answer string `json:"answer,omitempty"`
-	// ResultID is what came of it: a campaign, a code, a job, an export.
+	// ResultID identifies the resulting campaign, code, job or export.
 	ResultID string `json:"result_id,omitempty"`
-	// KeptID names a file that was given among those for which its campaign keeps codes.
+	// KeptID identifies the code reservation of an approved file.
 	KeptID string `json:"kept_id,omitempty"`
-	// SendAgain: it came with a file, which is not kept. Once it is released, who asked sends the same file again.
+	// SendAgain reports that the request's file was not stored and must be uploaded again after
+	// approval.
 	SendAgain bool `json:"send_again,omitempty"`
 	CreatedAt Time `json:"created_at"`
-	// ExpiresAt is until when it waits, or its file can be loaded.
+	// ExpiresAt is the deadline for approval, or for loading the file.
 	ExpiresAt Time `json:"expires_at,omitzero"`
 }
 
-// RequestSubject is what is shown to who decides, and all that she releases.
+// RequestSubject is the change shown to the approver. The approval covers nothing else.
 type RequestSubject struct {
 	Kind string `json:"kind"`
-	// About is a campaign, a card by the end of its code, or the project. What is not there yet has no id.
+	// About is a campaign, a card (by code suffix) or the project. Objects yet to be created have
+	// no ID.
 	About   RequestAbout    `json:"about"`
 	Changes []RequestChange `json:"changes"`
-	// Codes is how many codes it concerns, and Money what comes onto cards, in minor units of Currency.
+	// Codes counts the affected codes. Money is the value added to cards, in minor units of
+	// Currency.
 	Codes    int64  `json:"codes_count,omitempty"`
 	Money    int64  `json:"money,omitempty"`
 	Currency string `json:"currency,omitempty"`
@@ -92,27 +98,28 @@ type RequestAbout struct {
 	Name string `json:"name,omitempty"`
 }
 
-// RequestChange is what becomes of a field. What is not there before, or afterwards, is left out.
+// RequestChange holds a field's old and new values. Unset values are omitted.
 type RequestChange struct {
 	Field  string          `json:"field"`
 	Before json.RawMessage `json:"before,omitempty"`
 	After  json.RawMessage `json:"after,omitempty"`
 }
 
-// Requests are those of a project that somebody may see, the newest first.
+// Requests lists the approval requests visible to the caller, newest first.
 type Requests struct {
 	Object string    `json:"object"` // requests
 	Data   []Request `json:"data"`
-	// Deciders are the owners and admins, but for who reads.
+	// Deciders lists the approvers: owners and admins other than the caller.
 	Deciders []Actor `json:"deciders"`
 }
 
-// FileRequest is the body of POST /v1/requests: it asks for a file of the free codes of a campaign.
+// FileRequest is the body of POST /v1/requests, which requests an export of a campaign's available
+// codes.
 type FileRequest struct {
 	CampaignID string `json:"campaign_id" max:"255"`
 	Reason     string `json:"reason,omitempty" max:"500"`
 	KeepCodes  bool   `json:"keep_codes,omitempty"`
-	// ManyUses: the file has codes that work more than once, though those of the campaign work once.
+	// ManyUses includes multi-use codes of a single-use campaign.
 	ManyUses bool `json:"with_many_uses,omitempty"`
 }
 
@@ -121,47 +128,50 @@ type RequestDecline struct {
 	Reason string `json:"reason,omitempty" max:"500"`
 }
 
-// KeptCodes says which codes of a campaign are kept for files.
+// KeptCodes summarizes a campaign's codes reserved for export files.
 type KeptCodes struct {
 	Object string `json:"object"` // kept_codes
-	// Free may be handed out. Kept are in files. Taken are with customers, used, switched off or over.
+	// Free codes can be assigned, Kept codes are reserved for files, and Taken codes are assigned,
+	// used, disabled or expired.
 	Free  int64      `json:"free_count"`
 	Kept  int64      `json:"kept_count"`
 	Taken int64      `json:"taken_count"`
 	Files []KeptFile `json:"files"`
-	// FreeMost is the most that the free codes can cost, in minor units of the campaign; absent means that nothing bounds it.
+	// FreeMost is the maximum cost of the free codes, in minor units of the campaign's currency.
+	// Absent means unbounded.
 	FreeMost Opt[int64] `json:"free_most_amount,omitzero"`
-	// FreeOfManyUses is how many of the free codes work more than once. OfManyUses are some of them: those with a number of their own.
+	// FreeOfManyUses counts free multi-use codes. OfManyUses samples those with their own limit.
 	FreeOfManyUses int64            `json:"free_of_many_uses_count"`
 	OfManyUses     []CodeOfManyUses `json:"of_many_uses,omitempty"`
-	// SingleUse: the codes of the campaign work once. SingleUseMost is FreeMost without those that work more often.
+	// SingleUse reports whether the campaign's codes are single-use. SingleUseMost is FreeMost
+	// without multi-use codes.
 	SingleUse     bool       `json:"single_use,omitempty"`
 	SingleUseMost Opt[int64] `json:"single_use_most_amount,omitzero"`
 }
 
-// CodeOfManyUses is a code that works more than once.
+// CodeOfManyUses is a multi-use code.
 type CodeOfManyUses struct {
 	ID           string     `json:"id"`
 	CodeLastFour string     `json:"code_last_four,omitempty"`
 	Uses         Opt[int64] `json:"uses_count,omitzero"` // absent: no limit
 }
 
-// KeptFile is a file for which codes are kept.
+// KeptFile is an export file with reserved codes.
 type KeptFile struct {
 	ID      string `json:"id"`
 	Purpose string `json:"purpose,omitempty"`
-	// First is how many codes it had when it was made. SingleUse: it has none that work more than once.
+	// First is the initial code count. SingleUse reports that none is multi-use.
 	First     int64 `json:"first_codes_count,omitempty"`
 	SingleUse bool  `json:"single_use_only,omitempty"`
-	// Codes is how many of them nobody has used so far.
+	// Codes counts the codes still unused.
 	Codes     int64  `json:"codes_count"`
 	By        *Actor `json:"by,omitempty"`
 	CreatedAt Time   `json:"created_at"`
-	// Made says when its codes were made. Those of them that nobody has or has used are the kept ones.
+	// Made lists creation time ranges. Unassigned, unused codes in these ranges are reserved.
 	Made []KeptSpan `json:"codes_made"`
 }
 
-// KeptSpan is a time after one instant, and up to another.
+// KeptSpan is the interval (After, Until].
 type KeptSpan struct {
 	After Time `json:"after,omitzero"`
 	Until Time `json:"until"`

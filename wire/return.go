@@ -9,11 +9,11 @@ const (
 	PolicyRecompute = "RECOMPUTE"
 )
 
-// ReturnRequest is the body of POST /v1/redemptions/{id}/returns: what comes back of an
-// order whose codes were redeemed.
+// ReturnRequest is the body of POST /v1/redemptions/{id}/returns, which returns items of a redeemed
+// order.
 type ReturnRequest struct {
 	Items []ReturnItem `json:"items,omitempty"`
-	// Rest says that what no line names is refunded too: shipping, fees.
+	// Rest also refunds the unitemized amount, such as shipping and fees.
 	Rest       bool   `json:"rest,omitempty"`
 	Policy     string `json:"policy,omitempty" enum:"KEEP,RECOMPUTE"` // KEEP when absent
 	Reason     string `json:"reason,omitempty"`
@@ -24,18 +24,18 @@ type ReturnRequest struct {
 	IgnoredLimit string `json:"-"`
 }
 
-// ReturnItem names a line of the order, by as much as is needed to tell it from others.
+// ReturnItem identifies an order line by any unambiguous set of fields.
 type ReturnItem struct {
 	SourceID  string `json:"source_id,omitempty" max:"255"`
 	ProductID string `json:"product_id,omitempty" max:"255"`
 	SKUID     string `json:"sku_id,omitempty" max:"255"`
-	// Line is its place in order.items of the redemption, from 0.
+	// Line is the zero-based index in the redemption's order.items.
 	Line     Opt[int64] `json:"line,omitzero"`
-	Quantity Opt[int64] `json:"quantity,omitzero"` // units that come back; 1 when absent
+	Quantity Opt[int64] `json:"quantity,omitzero"` // units returned; defaults to 1
 }
 
-// Return is what a part of an order gave back. All returns of an order together are what
-// was paid, once everything came back.
+// Return is the refund for part of an order. Once everything is returned, the refunds add up to the
+// amount paid.
 type Return struct {
 	ID         string `json:"id"`
 	Object     string `json:"object"` // return
@@ -43,27 +43,27 @@ type Return struct {
 	Redemption string `json:"redemption"` // of the order
 	Policy     string `json:"policy"`
 	Currency   string `json:"currency,omitempty"`
-	// Amount is what the customer gets back beside the credits of gift cards, in minor
-	// units: the sum of Items and RestAmount.
+	// Amount is the refund in minor units, excluding gift card credits: the sum of Items and
+	// RestAmount.
 	Amount     int64          `json:"amount"`
 	Items      []ReturnedItem `json:"items"`
 	RestAmount int64          `json:"rest_amount"`
-	// Redemptions are those that gave something back: credits, which are on their cards
-	// again, or a part of their discount.
+	// Redemptions lists the redemptions whose credits were restored or whose discount was reduced.
 	Redemptions []ReturnedUse `json:"redemptions"`
-	// RefundableAmount is what the customer paid and no return has refunded yet.
+	// RefundableAmount is the amount paid and not yet refunded.
 	RefundableAmount int64    `json:"refundable_amount"`
 	CustomerID       Nullable `json:"customer_id"`
 	Reason           Nullable `json:"reason"`
 	TrackingID       Nullable `json:"tracking_id"`
 	Metadata         Raw      `json:"metadata"`
-	// SpentOfCards is what their holders have spent of the sold gift cards that come back. Amount does not leave it out.
+	// SpentOfCards is the amount already spent from returned gift cards. It is not deducted from
+	// Amount.
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
 	// IdempotencyKey and Replayed are as in Redemption.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 	Replayed       bool   `json:"replayed,omitempty"`
-	Dry            bool   `json:"dry,omitempty"` // nothing of this happened, and there is no id
-	// BranchID and TillID are ours: where it was done.
+	Dry            bool   `json:"dry,omitempty"` // no effect and no ID
+	// BranchID and TillID identify the location. Scrip extension.
 	BranchID string `json:"branch_id,omitempty"`
 	TillID   string `json:"till_id,omitempty"`
 	// Debts lists what was spent of the points and rewards that the request reverses.
@@ -72,27 +72,27 @@ type Return struct {
 	Notices []string `json:"notices,omitempty"`
 }
 
-// ReturnedItem is a line of which units came back, or whose price was refunded in part.
+// ReturnedItem is a line that was returned or partly refunded.
 type ReturnedItem struct {
 	Line      int64  `json:"line"`
 	SourceID  string `json:"source_id,omitempty"`
 	ProductID string `json:"product_id,omitempty"`
 	SKUID     string `json:"sku_id,omitempty"`
-	Quantity  int64  `json:"quantity"` // that came back now
+	Quantity  int64  `json:"quantity"` // units in this return
 	Left      int64  `json:"left_quantity"`
 	Amount    int64  `json:"amount"`
 }
 
-// ReturnedUse is what one code of the order gave back. It stays used.
+// ReturnedUse is a return's effect on one code. The use still counts.
 type ReturnedUse struct {
 	Redemption string `json:"redemption"`
-	Rollback   string `json:"rollback"` // by which lists show it
+	Rollback   string `json:"rollback"` // its ID in lists
 	VoucherID  string `json:"voucher_id,omitempty"`
 	Code       string `json:"code,omitempty"`
 	TierID     string `json:"promotion_tier_id,omitempty"` // instead of a voucher
-	// DiscountAmount is how much smaller the discount became.
+	// DiscountAmount is the reduction of the discount.
 	DiscountAmount Opt[int64] `json:"discount_amount,omitzero"`
 	Gift           *GiftTaken `json:"gift,omitempty"`
-	// Notice says why what came back to a card cannot be spent as the card is now.
+	// Notice explains why the refunded value cannot currently be spent.
 	Notice string `json:"notice,omitempty"`
 }

@@ -7,12 +7,12 @@ const (
 	RewardCoinType     = "COIN"
 )
 
-// Reward is something that members of loyalty programs get for points.
+// Reward is a benefit that loyalty members buy with points.
 type Reward struct {
 	ID         string           `json:"id"`
 	Name       string           `json:"name"`
-	Stock      *int64           `json:"stock"`    // null: it is not counted
-	Redeemed   *int64           `json:"redeemed"` // the same
+	Stock      *int64           `json:"stock"`    // always null
+	Redeemed   *int64           `json:"redeemed"` // always null
 	Attributes RewardAttributes `json:"attributes"`
 	Metadata   Raw              `json:"metadata"`
 	Type       string           `json:"type"`
@@ -22,27 +22,27 @@ type Reward struct {
 	Object     string           `json:"object"` // reward
 }
 
-// RewardAttributes are for who shows the reward.
+// RewardAttributes holds a reward's display details.
 type RewardAttributes struct {
 	ImageURL    string `json:"image_url,omitempty" max:"2048"`
 	Description string `json:"description,omitempty"`
 }
 
-// RewardParameters say what the member gets: a code of a campaign, a product, or money off an order.
+// RewardParameters defines the reward: a campaign code, a product or an amount off.
 type RewardParameters struct {
 	Campaign *RewardCampaign `json:"campaign,omitempty"`
 	Product  *RewardProduct  `json:"product,omitempty"`
 	Coin     *RewardCoin     `json:"coin,omitempty"`
 }
 
-// RewardCoin lets points pay: PointsRatio of them, or one, are worth ExchangeRatio. That is in whole units of the
-// project's currency, as Voucherify has it: 20 is 20.00.
+// RewardCoin enables paying with points: PointsRatio points (default 1) are worth ExchangeRatio. As
+// in Voucherify, that is in major units of the project's currency.
 type RewardCoin struct {
 	ExchangeRatio Opt[Decimal] `json:"exchange_ratio,omitzero" loose:"true"`
 	PointsRatio   Opt[int64]   `json:"points_ratio,omitzero" loose:"true"`
 }
 
-// RewardCampaign is the campaign whose codes are given. Its type follows from it.
+// RewardCampaign identifies the campaign that supplies the codes. Type is derived from it.
 type RewardCampaign struct {
 	ID   string `json:"id,omitempty" max:"255"`
 	Type string `json:"type,omitempty" max:"255"`
@@ -54,8 +54,7 @@ type RewardProduct struct {
 	SKUID string `json:"sku_id,omitempty" max:"255"`
 }
 
-// RewardPut is the body of POST /v1/rewards and of PUT /v1/rewards/{id}, which changes the fields
-// that it has.
+// RewardPut is the body of POST /v1/rewards and PUT /v1/rewards/{id}. Absent fields are unchanged.
 type RewardPut struct {
 	Name       string            `json:"name,omitempty" max:"255"`
 	Parameters *RewardParameters `json:"parameters,omitempty"`
@@ -64,7 +63,7 @@ type RewardPut struct {
 	Copied
 }
 
-// RewardAssignment says how many points a reward costs in a program.
+// RewardAssignment sets a reward's price in a program.
 type RewardAssignment struct {
 	ID                string               `json:"id"`
 	RewardID          string               `json:"reward_id"`
@@ -94,17 +93,17 @@ type RewardAssign struct {
 	Parameters *AssignmentParameters `json:"parameters,omitempty"`
 }
 
-// MemberReward is a reward that a member can have.
+// MemberReward is a reward available to a member.
 type MemberReward struct {
 	Reward     Reward           `json:"reward"`
 	Assignment RewardAssignment `json:"assignment"`
 	Object     string           `json:"object"` // loyalty_reward; in the list of a tier loyalty_tier_reward
 }
 
-// RedeemedReward is the reward that a redemption of points was for.
+// RedeemedReward is the reward bought by a points redemption.
 type RedeemedReward struct {
 	Reward
 	AssignmentID string `json:"assignment_id"`
-	// Voucher is the code that the member got.
+	// Voucher is the issued code.
 	Voucher *Voucher `json:"voucher,omitempty"`
 }

@@ -1,7 +1,7 @@
 package wire
 
-// Rollback is the return of a redemption, whole or in part. It is the answer of
-// POST /v1/redemptions/{id}/rollback and an entry of redemption lists.
+// Rollback is a full or partial reversal of a redemption. It is the response to POST
+// /v1/redemptions/{id}/rollback and appears in redemption lists.
 type Rollback struct {
 	ID         string   `json:"id"`
 	Object     string   `json:"object"` // redemption_rollback
@@ -9,12 +9,12 @@ type Rollback struct {
 	CustomerID Nullable `json:"customer_id"`
 	TrackingID Nullable `json:"tracking_id"`
 	Metadata   Raw      `json:"metadata"`
-	// Amount is what this rollback gave back to a card, in minor units or points, and
-	// where goods came back how much smaller the discount became.
+	// Amount is the card refund in minor units or points or, for a return, the reduction of the
+	// discount.
 	Amount Opt[int64] `json:"amount,omitzero"`
-	// Redemption is the id of what was rolled back.
+	// Redemption is the ID of the reversed redemption.
 	Redemption        string           `json:"redemption"`
-	Reason            Nullable         `json:"reason" none:"text"` // strict clients refuse null
+	Reason            Nullable         `json:"reason" none:"text"` // strict clients reject null
 	Result            string           `json:"result"`
 	Status            string           `json:"status"`
 	Order             *OrderCalculated `json:"order"`
@@ -26,25 +26,24 @@ type Rollback struct {
 	LoyaltyCard       *LoyaltyCard     `json:"loyalty_card,omitempty"`
 	Voucher           *Voucher         `json:"voucher,omitempty"`
 	PromotionTier     *PromotionTier   `json:"promotion_tier,omitempty"`
-	// RestDiscount is ours: what was left of a discount, of which a part had come back with goods before.
+	// RestDiscount is the discount that remained after earlier returns. Scrip extension.
 	RestDiscount Opt[int64] `json:"rest_discount_amount,omitzero"`
-	// Notice is ours: why what came back to a card cannot be spent as the card is now.
+	// Notice explains why the refunded value cannot currently be spent. Scrip extension.
 	Notice string `json:"notice,omitempty"`
 	// IdempotencyKey is as in Redemption.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 	Replayed       bool   `json:"replayed,omitempty"`
-	// BranchID and TillID are ours: where it was done.
+	// BranchID and TillID identify the location. Scrip extension.
 	BranchID string `json:"branch_id,omitempty"`
 	TillID   string `json:"till_id,omitempty"`
 	// Debts lists what was spent of the points and rewards that the request reverses.
 	Debts []Debt `json:"debts,omitempty"`
 }
 
-// RollbacksResponse is the answer of POST /v1/redemptions/{id}/rollbacks.
+// RollbacksResponse is the response to POST /v1/redemptions/{id}/rollbacks.
 type RollbacksResponse struct {
 	Rollbacks []Rollback `json:"rollbacks"`
-	// Parent is the rollback of the redemption that stands for a stack. A redemption
-	// of one code has none.
+	// Parent is the rollback of a stack's parent redemption. It is nil for a single code.
 	Parent *Rollback        `json:"parent_rollback,omitempty"`
 	Order  *OrderCalculated `json:"order,omitempty"`
 }
@@ -58,10 +57,10 @@ type RollbackRequest struct {
 	Customer   *Customer `json:"customer,omitempty"`
 	Order      *Order    `json:"order,omitempty"`
 	Metadata   Raw       `json:"metadata,omitempty"`
-	// Amount is ours: how much of a gift card redemption to give back, in minor
-	// units; absent means all that is left.
+	// Amount is the gift card refund in minor units. It defaults to the full remainder. Scrip
+	// extension.
 	Amount Opt[int64] `json:"amount,omitzero"`
-	// Currency is ours: that of the card. Another one is refused.
+	// Currency must match the card's currency. Scrip extension.
 	Currency string `json:"currency,omitempty" check:"currency"`
 }
 

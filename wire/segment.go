@@ -1,15 +1,13 @@
 package wire
 
-// Kinds of customer segments. The last two are the same here: who belongs to them is found
-// out whenever somebody asks.
+// Segment types. The last two are equivalent in Scrip: membership is evaluated on demand.
 const (
 	SegmentStatic     = "static"
 	SegmentAutoUpdate = "auto-update"
 	SegmentPassive    = "passive"
 )
 
-// MembersMax is how many customers a static segment has at most, and how many products a
-// static collection.
+// MembersMax limits the size of static segments and collections.
 const MembersMax = 20_000
 
 // Segment is a set of customers.
@@ -17,9 +15,9 @@ type Segment struct {
 	ID   string `json:"id"`
 	Name string `json:"name"`
 	Type string `json:"type"`
-	// Filter says who belongs to it; a static one has none.
+	// Filter defines membership. Static segments have none.
 	Filter Raw `json:"filter,omitempty"`
-	// CustomersCount is ours: how many a static segment has.
+	// CustomersCount is the size of a static segment. Scrip extension.
 	CustomersCount Opt[int64] `json:"customers_count,omitzero"`
 	CreatedAt      Time       `json:"created_at"`
 	UpdatedAt      Time       `json:"updated_at,omitzero"`
@@ -34,7 +32,7 @@ type SegmentCreate struct {
 	Filter    Raw      `json:"filter,omitempty"`
 }
 
-// SegmentName is a segment in the list of those of a customer.
+// SegmentName identifies one of a customer's segments.
 type SegmentName struct {
 	ID     string `json:"id"`
 	Name   string `json:"name"`
@@ -58,10 +56,10 @@ type CategoryPut struct {
 	Hierarchy Opt[int64]  `json:"hierarchy,omitzero"`
 }
 
-// ListSchemas is the name under which the list of metadata schemas carries its elements.
+// ListSchemas is the data_ref of metadata schema lists.
 const ListSchemas = "schemas"
 
-// MetadataSchema says which metadata the objects of a kind may have.
+// MetadataSchema constrains the metadata of an object type.
 type MetadataSchema struct {
 	ID            string `json:"id"`
 	RelatedObject string `json:"related_object"`
@@ -73,8 +71,7 @@ type MetadataSchema struct {
 	Object           string `json:"object"` // metadata_schema
 }
 
-// MetadataSchemaPut is the body of POST and PUT of a schema. Of Properties those that it names
-// change, and null removes one.
+// MetadataSchemaPut creates or updates a schema. Properties is merged by key, and null removes one.
 type MetadataSchemaPut struct {
 	RelatedObject    string    `json:"related_object,omitempty" max:"255"`
 	AllowDefinedOnly Opt[bool] `json:"allow_defined_only,omitzero"`

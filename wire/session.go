@@ -5,28 +5,27 @@ import "math"
 // SessionLock is the one type of session: a reservation.
 const SessionLock = "LOCK"
 
-// Session reserves what a validation found applicable, until the redemption that
-// names its key or until its time is over. Validating again with the same key takes
-// the place of what the key reserved before.
+// Session reserves a validation's applicable redeemables until they are redeemed with its key or it
+// expires. Validating again with the same key replaces the reservation.
 type Session struct {
-	// Key is the caller's name for it; without one the answer has a new one.
+	// Key identifies the session. The server generates one if it is empty.
 	Key  string `json:"key,omitempty" max:"255"`
 	Type string `json:"type,omitempty" enum:"LOCK"`
-	// TTL is how long it lasts, in TTLUnit; 0 and absent mean as long as the campaign
-	// allows by default.
+	// TTL is the lifetime in TTLUnit. 0 or absent selects the campaign's default.
 	TTL     Opt[int64] `json:"ttl,omitzero"`
 	TTLUnit string     `json:"ttl_unit,omitempty" enum:"DAYS,HOURS,MINUTES,SECONDS,MILLISECONDS,MICROSECONDS,NANOSECONDS"`
-	// Paying is ours: the customer is paying for this cart, so no other cart of hers takes the reservation over.
+	// Paying marks a payment in progress, so the customer's other carts cannot take over the
+	// reservation. Scrip extension.
 	Paying bool `json:"paying,omitempty"`
 }
 
-// SessionGranted is the session of an answer: what was reserved, and for how long.
+// SessionGranted describes a reservation in a response.
 type SessionGranted struct {
 	Key     string `json:"key"`
 	Type    string `json:"type"`
 	TTL     int64  `json:"ttl"`
 	TTLUnit string `json:"ttl_unit"`
-	// ExpiresAt is ours: the first instant at which nothing is reserved any more.
+	// ExpiresAt is the exclusive end of the reservation. Scrip extension.
 	ExpiresAt Time `json:"expires_at,omitzero"`
 }
 
@@ -48,7 +47,7 @@ var (
 		unitMicroseconds, unitNanoseconds}
 )
 
-// IsZero reports a session that asks for nothing.
+// IsZero reports whether s is empty.
 func (s *Session) IsZero() bool { return *s == Session{} }
 
 func (s *Session) decode(r *reader) *FieldError {
@@ -73,8 +72,7 @@ func (s *Session) decode(r *reader) *FieldError {
 	return f.err
 }
 
-// Millis returns how long the session is to last; 0 when nothing is said of it. A
-// part of a millisecond counts as one.
+// Millis returns the TTL in milliseconds, rounded up, or 0 if unset.
 func (s *Session) Millis() int64 {
 	each, parts := unitMillis(s.TTLUnit)
 	if ttl := s.TTL.Value; ttl <= math.MaxInt64/each {
@@ -102,9 +100,8 @@ func unitMillis(unit string) (each, parts int64) {
 	return 1, 1
 }
 
-// Granted is the answer to s when a session of that key was made that lasts so many
-// milliseconds, until an instant. It has the unit that was asked for, unless that
-// cannot say it exactly.
+// Granted returns the response for a granted session. It uses the requested unit if that represents
+// millis exactly.
 func (s *Session) Granted(key string, millis int64, until Time) *SessionGranted {
 	out := &SessionGranted{Key: key, Type: SessionLock, TTL: millis, TTLUnit: unitMilliseconds, ExpiresAt: until}
 	for _, unit := range [...]string{s.TTLUnit, unitSeconds} {

@@ -1,34 +1,34 @@
 package wire
 
-// Sink is a queue of the shop that gets events. All of this is ours.
+// Sink is a queue that receives events. Scrip extension.
 type Sink struct {
 	ID      string `json:"id"`
 	Name    string `json:"name"`
 	Address string `json:"address"`
 	User    string `json:"user,omitempty"`
-	Subject string `json:"subject"` // what the names of messages begin with
-	// Events are types, or "*" for all. CampaignIDs are those whose events go there; none stands for all events.
+	Subject string `json:"subject"` // message name prefix
+	// Events lists event types, or "*" for all. CampaignIDs filters by campaign if non-empty.
 	Events      []string `json:"events"`
 	CampaignIDs []string `json:"campaign_ids,omitempty"`
 	Active      bool     `json:"active"`
 	Past        bool     `json:"past,omitempty"` // as in Webhook
 	// Pipeline allows pipelined publishing even where a rejected event can be overtaken.
 	Pipeline bool `json:"pipeline,omitempty"`
-	// Sent counts the messages that the queue has taken, and SentUntil is when the newest of them happened.
+	// Sent counts acknowledged messages. SentUntil is the newest one's event time.
 	Sent      int64 `json:"sent"`
 	SentUntil Time  `json:"sent_until,omitzero"`
-	// Error says why events wait, FailingSince since when, and NextAt when the next one is tried.
+	// Error, FailingSince and NextAt describe a delivery failure and the next retry.
 	Error        string `json:"error,omitempty"`
 	FailingSince Time   `json:"failing_since,omitzero"`
 	NextAt       Time   `json:"next_at,omitzero"`
-	// Refused are the last events that the queue will never take, the newest first.
+	// Refused lists recent permanently rejected events, newest first.
 	Refused   []SinkRefusal `json:"refused,omitempty"`
 	CreatedAt Time          `json:"created_at"`
 	UpdatedAt Time          `json:"updated_at,omitzero"`
 	Object    string        `json:"object"` // sink
 }
 
-// SinkRefusal is an event that a queue will never take.
+// SinkRefusal is an event that a queue rejected permanently.
 type SinkRefusal struct {
 	ID        string `json:"id"` // of the event
 	Type      string `json:"type"`
@@ -36,7 +36,7 @@ type SinkRefusal struct {
 	Reason    string `json:"reason"`
 }
 
-// SinkPut makes a sink, or changes what it has.
+// SinkPut creates or updates a sink.
 type SinkPut struct {
 	Name        string      `json:"name,omitempty" max:"200"`
 	Address     string      `json:"address,omitempty" max:"2000"`
@@ -50,9 +50,9 @@ type SinkPut struct {
 	Pipeline    Opt[bool]   `json:"pipeline,omitzero"`
 }
 
-// SinkReplay sends what has happened once more.
+// SinkReplay redelivers past events.
 type SinkReplay struct {
 	From Opt[Time] `json:"from,omitzero"`
-	// Until is where it ends; without it, it goes on up to now.
+	// Until defaults to now.
 	Until Opt[Time] `json:"until,omitzero"`
 }

@@ -1,55 +1,57 @@
 package wire
 
-// ProductGiftCard says that a product is a gift card. Ours.
+// ProductGiftCard marks a product as a gift card. Scrip extension.
 type ProductGiftCard struct {
-	// Campaign is one of gift cards, by its id or name. An answer has the id.
+	// Campaign is the ID or name of a gift campaign. Responses use the ID.
 	Campaign string `json:"campaign" max:"255"`
 	// MinAmount and MaxAmount bound what one card is worth, in the currency of the campaign.
 	MinAmount int64 `json:"min_amount"`
 	MaxAmount int64 `json:"max_amount"`
 }
 
-// CardWishField is the member of a line's metadata that has a CardWish.
+// CardWishField is the line metadata key that holds a CardWish.
 const CardWishField = "gift_card"
 
-// CardWish is what the buyer says of the gift cards of a line. It is metadata, so its texts are erased with her.
+// CardWish holds the delivery options for a line's gift cards. As metadata, it is erased with the
+// buyer.
 type CardWish struct {
 	Email   string `json:"email,omitempty"` // of the recipient
-	To      string `json:"to,omitempty"`    // her name
+	To      string `json:"to,omitempty"`    // recipient's name
 	From    string `json:"from,omitempty"`
 	Message string `json:"message,omitempty"`
-	// Language is that of the mail and the page.
+	// Language applies to the email and the printable page.
 	Language string `json:"language,omitempty"`
-	// DeliverAt is an instant, or a day with or without a time by the clocks of the project. Absent is at once.
+	// DeliverAt is a timestamp, or a date with optional time in the project's time zone. Absent
+	// means immediately.
 	DeliverAt string `json:"deliver_at,omitempty"`
-	// Channel is absent for mail where there is an address, and else for page.
+	// Channel defaults to mail if Email is set, and to page otherwise.
 	Channel string `json:"channel,omitempty"`
-	// Code is that of a blank card of plastic, which gets the amount.
+	// Code identifies a blank physical card to load.
 	Code string `json:"code,omitempty"`
 }
 
-// How somebody is told of something that is due. There is an event each time.
+// Notification channels. Each also emits an event.
 const (
-	ChannelMail  = "mail"  // Scrip sends a mail
+	ChannelMail  = "mail"  // Scrip sends an email
 	ChannelPage  = "page"  // the buyer prints a page
-	ChannelEvent = "event" // a system of the shop does it
+	ChannelEvent = "event" // the shop handles delivery
 )
 
 // Values of SoldCard.Status.
 const (
-	CardPending   = "PENDING"   // it is made in a moment
-	CardScheduled = "SCHEDULED" // it is there, and its hour has not come
+	CardPending   = "PENDING"   // about to be issued
+	CardScheduled = "SCHEDULED" // issued, awaiting its delivery time
 	CardDelivered = "DELIVERED"
 	CardEnded     = "ENDED"
 	CardFailed    = "FAILED"
 )
 
-// SoldCard is a gift card that an order has sold. Ours.
+// SoldCard is a gift card sold in an order. Scrip extension.
 type SoldCard struct {
-	// Number counts the cards of the order from 1, and stays.
+	// Number is the card's stable sequence number in the order, from 1.
 	Number  int64  `json:"number"`
 	OrderID string `json:"order_id"`
-	// Line is the place among the items of the order, from 0; absent when the line is gone.
+	// Line is the zero-based item index. It is absent if the line was removed.
 	Line       Opt[int64] `json:"line,omitzero"`
 	Status     string     `json:"status"`
 	CampaignID string     `json:"campaign_id"`
@@ -59,17 +61,18 @@ type SoldCard struct {
 	DeliverAt  Time       `json:"deliver_at,omitzero"`
 	VoucherID  string     `json:"voucher_id,omitempty"`
 	Code       string     `json:"code,omitempty"`
-	// PageURL opens the card as a page to print, without a key.
+	// PageURL is the printable card. It needs no API key.
 	PageURL string `json:"page_url,omitempty"`
-	// TakenBack is what was unspent when it ended.
+	// TakenBack is the unspent balance at cancellation.
 	TakenBack Opt[int64] `json:"taken_back,omitzero"`
-	Error     string     `json:"error,omitempty"` // why it has failed
+	Error     string     `json:"error,omitempty"` // failure reason
 	Object    string     `json:"object"`          // sold_gift_card
 }
 
-// CardActivation is the body of POST /v1/vouchers/{code}/activation: a blank card is sold at a till. Ours.
+// CardActivation is the body of POST /v1/vouchers/{code}/activation, which sells a blank card at a
+// register. Scrip extension.
 type CardActivation struct {
 	Amount int64 `json:"amount"`
-	// SourceID names the sale, as the number of a receipt does. The same again activates nothing.
+	// SourceID deduplicates the sale, for example by receipt number.
 	SourceID string `json:"source_id" max:"200"`
 }

@@ -2,26 +2,26 @@ package wire
 
 import "encoding/json"
 
-// Source is a queue of the shop that commands come from. All of this is ours.
+// Source is a queue from which Scrip consumes commands. Scrip extension.
 type Source struct {
 	ID      string `json:"id"`
 	Name    string `json:"name"`
 	Address string `json:"address"`
 	User    string `json:"user,omitempty"`
-	Subject string `json:"subject"` // of messages in NATS, the queue in RabbitMQ, the topic in Kafka
-	KeyID   string `json:"key_id"`  // the access key whose rights commands have
+	Subject string `json:"subject"` // NATS subject, RabbitMQ queue or Kafka topic
+	KeyID   string `json:"key_id"`  // API key whose permissions apply
 	Active  bool   `json:"active"`
 	// RequireIDs is set if commands that can move money must have an ID.
 	RequireIDs bool `json:"require_ids,omitempty"`
-	// Taken counts the messages that were carried out, Refused those that were answered with a refusal, and Known those that
-	// had come before. TakenAt is when the newest came.
+	// Taken, Refused and Known count executed, rejected and duplicate messages. TakenAt is the
+	// latest arrival.
 	Taken   int64 `json:"taken"`
 	Refused int64 `json:"refused"`
 	Known   int64 `json:"known"`
 	TakenAt Time  `json:"taken_at,omitzero"`
-	// DeadLetters is how many messages wait for somebody, since they are no commands.
+	// DeadLetters counts invalid messages awaiting review.
 	DeadLetters int `json:"dead_letters"`
-	// Error says why messages wait, FailingSince since when, and NextAt when it goes on.
+	// Error, FailingSince and NextAt describe a failure and the next retry.
 	Error        string `json:"error,omitempty"`
 	FailingSince Time   `json:"failing_since,omitzero"`
 	NextAt       Time   `json:"next_at,omitzero"`
@@ -30,7 +30,7 @@ type Source struct {
 	Object       string `json:"object"` // source
 }
 
-// SourcePut makes a source, or changes what it has.
+// SourcePut creates or updates a source.
 type SourcePut struct {
 	Name    string      `json:"name,omitempty" max:"200"`
 	Address string      `json:"address,omitempty" max:"2000"`
@@ -43,7 +43,7 @@ type SourcePut struct {
 	ResumeAs string `json:"resume_as,omitempty" enum:"same_stream,new_stream"`
 }
 
-// DeadLetter is a message that is no command, or none that its source may give.
+// DeadLetter is a message with an invalid or unauthorized command.
 type DeadLetter struct {
 	ID        string `json:"id"`
 	SourceID  string `json:"source_id"`
@@ -51,13 +51,13 @@ type DeadLetter struct {
 	Type      string `json:"type,omitempty"` // of the command
 	Reason    string `json:"reason"`
 	Body      string `json:"body"` // its first 4 KiB
-	// Truncated: no more of the body was kept, and it cannot be tried again.
+	// Truncated reports that Body is incomplete, so the message cannot be retried.
 	Truncated bool   `json:"truncated,omitempty"`
 	CreatedAt Time   `json:"created_at"`
 	Object    string `json:"object"` // dead_letter
 }
 
-// Command is what a message of a source says. Type is one of those below, and Body that of the request which does the same.
+// Command is the payload of a source message. Body is that of the equivalent API request.
 type Command struct {
 	ID           string          `json:"id,omitempty"`
 	Type         string          `json:"type"`

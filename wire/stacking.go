@@ -3,60 +3,58 @@ package wire
 // Values of StackingRules.SortingRule.
 const (
 	SortRequested = "REQUESTED_ORDER"    // in the order of the request
-	SortCategory  = "CATEGORY_HIERARCHY" // in that of CategoryHierarchy, then of the request
+	SortCategory  = "CATEGORY_HIERARCHY" // by CategoryHierarchy, then request order
 )
 
 // Values of StackingRules.NoEffectRule, for a discount or gift card that takes nothing off an
 // order with an amount.
 const (
-	NoEffectSkip   = "SKIP"          // it is left out, and not used up
-	NoEffectRedeem = "REDEEM_ANYWAY" // it is used up
+	NoEffectSkip   = "SKIP"          // skip it without consuming a use
+	NoEffectRedeem = "REDEEM_ANYWAY" // consume a use
 )
 
 // Values of StackingRules.GiftCards.
 const (
-	CardsLast      = "LAST"            // cards pay what discounts have left
-	CardsRequested = "REQUESTED_ORDER" // a card pays where the request names it
+	CardsLast      = "LAST"            // cards pay after all discounts
+	CardsRequested = "REQUESTED_ORDER" // cards apply in request order
 )
 
-// The one value of each rule that cannot be changed.
+// Values of the rules that are not configurable.
 const (
 	ProductsStack     = "STACK"      // several discounts may apply to one product
-	RollbackWithOrder = "WITH_ORDER" // the order costs again what was taken off
+	RollbackWithOrder = "WITH_ORDER" // rollback restores the order total
 )
 
-// StackingRules say how several redeemables combine. Strict clients require every
-// field but the last.
+// StackingRules defines how redeemables combine. Strict clients require every field but the last.
 type StackingRules struct {
-	// RedeemablesLimit is how many a request may name.
+	// RedeemablesLimit is the maximum per request.
 	RedeemablesLimit int64 `json:"redeemables_limit"`
-	// The other limits are of those that are applied. Codes above a limit are left out.
+	// The other limits count applied redeemables. Those over a limit are skipped.
 	ApplicableLimit                int64 `json:"applicable_redeemables_limit"`
 	ApplicablePerCategory          int64 `json:"applicable_redeemables_per_category_limit"`
 	ApplicableExclusive            int64 `json:"applicable_exclusive_redeemables_limit"`
 	ApplicableExclusivePerCategory int64 `json:"applicable_exclusive_redeemables_per_category_limit"`
-	// ExclusiveCategories go with no others but JointCategories, which go with all.
-	// Categories are named as vouchers and campaigns name them.
+	// ExclusiveCategories combine only with JointCategories, which combine with all. Names are
+	// those used by vouchers and campaigns.
 	ExclusiveCategories []string `json:"exclusive_categories"`
 	JointCategories     []string `json:"joint_categories"`
 	ApplicationMode     string   `json:"redeemables_application_mode"` // ModeAll or ModePartial
 	SortingRule         string   `json:"redeemables_sorting_rule"`     // SortRequested or SortCategory
-	// CategoryLimits, and what follows the next rule, say how things are; this version has no other way.
+	// CategoryLimits and the four fields after NoEffectRule are not configurable.
 	CategoryLimits           Raw      `json:"applicable_redeemables_category_limits"` // none
 	NoEffectRule             string   `json:"redeemables_no_effect_rule"`             // NoEffectSkip or NoEffectRedeem
 	NoEffectSkipCategories   []string `json:"no_effect_skip_categories"`              // none
 	NoEffectRedeemCategories []string `json:"no_effect_redeem_anyway_categories"`     // none
 	ProductsMode             string   `json:"redeemables_products_application_mode"`  // ProductsStack
 	RollbackOrderMode        string   `json:"redeemables_rollback_order_mode"`        // RollbackWithOrder
-	// CategoryHierarchy is ours: the categories in the order in which SortCategory
-	// applies them. Codes of no such category come last.
+	// CategoryHierarchy is the category order for SortCategory. Other codes come last. Scrip
+	// extension.
 	CategoryHierarchy []string `json:"category_hierarchy,omitempty"`
-	// GiftCards is ours: when gift cards pay. Absent is CardsRequested.
+	// GiftCards sets when gift cards apply. It defaults to CardsRequested. Scrip extension.
 	GiftCards string `json:"gift_cards,omitempty"`
 }
 
-// DefaultStackingRules are those of a project that has set none: whatever a request
-// names is applied, in its order, all or nothing.
+// DefaultStackingRules returns rules that apply all redeemables in request order, all or nothing.
 func DefaultStackingRules() StackingRules {
 	return StackingRules{
 		RedeemablesLimit: RedeemablesMax, ApplicableLimit: RedeemablesMax, ApplicablePerCategory: RedeemablesMax,
@@ -68,8 +66,7 @@ func DefaultStackingRules() StackingRules {
 	}
 }
 
-// StackingRulesUpdate changes the rules that it names; null makes one what it is by
-// default.
+// StackingRulesUpdate changes the fields present; null restores the default.
 type StackingRulesUpdate struct {
 	RedeemablesLimit               Opt[int64]    `json:"redeemables_limit,omitzero" null:"keep"`
 	ApplicableLimit                Opt[int64]    `json:"applicable_redeemables_limit,omitzero" null:"keep"`

@@ -1,6 +1,6 @@
 package wire
 
-// StaffMember is somebody who works with the shop's offers. Ours.
+// StaffMember is a team member. Scrip extension.
 type StaffMember struct {
 	ID    string `json:"id"`
 	Email string `json:"email"`
@@ -9,7 +9,7 @@ type StaffMember struct {
 	// State is invited, active or disabled.
 	State        string `json:"state"`
 	SecondFactor bool   `json:"second_factor"` // an authenticator app
-	// Language is the one in which she has used the console last, and so that of her mails.
+	// Language is the member's last console language, also used for their emails.
 	Language  string `json:"language,omitempty"`
 	CreatedAt Time   `json:"created_at"`
 	UpdatedAt Time   `json:"updated_at,omitzero"`
@@ -37,26 +37,25 @@ type StaffMemberUpdate struct {
 	Disabled Opt[bool]   `json:"disabled,omitzero" null:"keep"`
 }
 
-// StaffLink is a way in that opens once: the end of the address of the page that sets a
-// password.
+// StaffLink is a single-use token for the URL of the set-password page.
 type StaffLink struct {
 	Token     string      `json:"token"`
 	ExpiresAt Time        `json:"expires_at"`
 	Member    StaffMember `json:"member"`
-	// Mailed: the member gets the link by mail, too.
+	// Mailed reports whether the link is also sent by email.
 	Mailed bool   `json:"mailed"`
 	Object string `json:"object"` // staff_link
 }
 
-// StaffLinkUse is the body of POST /staff/v1/links. Without a password it only says whose link
-// it is.
+// StaffLinkUse is the body of POST /staff/v1/links. Without a password, the request only identifies
+// the link's member.
 type StaffLinkUse struct {
 	Token    string `json:"token"`
 	Password string `json:"password"`
-	// Email and Name are for the first owner, whom nobody has invited.
+	// Email and Name are for the first owner, who has no invitation.
 	Email string `json:"email"`
 	Name  string `json:"name"`
-	// Code is of the authenticator app, for whoever has one.
+	// Code is the authenticator code, if enrolled.
 	Code string `json:"code"`
 }
 
@@ -72,31 +71,31 @@ type StaffSignIn struct {
 	Code     string `json:"code"` // of the authenticator app, or a backup code
 }
 
-// StaffProvider says where somebody signs in who uses the identity provider of her company. Ours.
+// StaffProvider holds the single sign-on URL. Scrip extension.
 type StaffProvider struct {
 	URL    string `json:"url"`
 	Object string `json:"object"` // staff_provider
 }
 
-// StaffProviderEnter is what the identity provider sends back with somebody.
+// StaffProviderEnter holds the identity provider's callback parameters.
 type StaffProviderEnter struct {
 	Code  string `json:"code" max:"4096"`
 	State string `json:"state"`
 }
 
-// StaffSession is who has signed in, and what they may do. Ours.
+// StaffSession describes a signed-in member and their permissions. Scrip extension.
 type StaffSession struct {
 	ID     string      `json:"id"`
 	Member StaffMember `json:"member"`
-	// Rights has for each area none, read or change.
+	// Rights maps each area to none, read or change.
 	Rights map[string]string `json:"rights"`
-	// SeesCodes is false for those who see the last four characters of a code.
+	// SeesCodes is false if codes are redacted to their last four characters.
 	SeesCodes bool `json:"sees_codes"`
-	// GoodwillLeft is how much a member whose goodwill has a limit may still give today.
+	// GoodwillLeft is today's remaining goodwill allowance, if limited.
 	GoodwillLeft *int64 `json:"goodwill_left,omitempty"`
-	// Current: it is the session that asks.
+	// Current marks the caller's own session.
 	Current   bool   `json:"current"`
-	Network   string `json:"network,omitempty"` // that it began from
+	Network   string `json:"network,omitempty"` // at sign-in
 	Agent     string `json:"agent,omitempty"`   // the browser's User-Agent
 	CreatedAt Time   `json:"created_at"`
 	ExpiresAt Time   `json:"expires_at"`
@@ -117,11 +116,11 @@ type StaffLanguage struct {
 // StaffFactorBegin is the body of POST /staff/v1/second-factor.
 type StaffFactorBegin struct {
 	Password string `json:"password"`
-	// Remove ends the second factor instead.
+	// Remove removes the second factor instead.
 	Remove bool `json:"remove"`
 }
 
-// StaffFactor is what an authenticator app needs.
+// StaffFactor holds the enrollment secret for an authenticator app.
 type StaffFactor struct {
 	Secret string `json:"secret"`
 	URI    string `json:"uri"`    // for a QR code
@@ -136,7 +135,7 @@ type StaffFactorConfirm struct {
 	Password string `json:"password"`
 }
 
-// StaffBackupCodes open once each, for whoever has lost the phone.
+// StaffBackupCodes holds single-use codes that replace a lost authenticator.
 type StaffBackupCodes struct {
 	Codes  []string `json:"codes"`
 	Object string   `json:"object"` // staff_backup_codes

@@ -7,26 +7,26 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Time is an instant in unix milliseconds, UTC. Zero means absent: no campaign
-// begins in 1970. On the wire it is RFC 3339 with exactly three decimals and Z.
+// Time is an instant in Unix milliseconds. Zero means absent. It is encoded as RFC 3339 in UTC with
+// exactly three decimals.
 //
-// A Time may also be a whole day of which nobody knows yet in which zone it is: Day makes one, and so
-// does a start or an end without a time in a request. In gives its instant.
+// A Time can also be a date without a zone, from Day or a date-only start or end in a request. In
+// resolves it to an instant.
 type Time int64
 
-// dayMark makes a Time a day. It is far above all instants that there are.
+// dayMark tags a Time as a date. It is far above any real instant.
 const dayMark = 1 << 60
 
-// Day is a whole day. On the wire it is like 2026-11-23.
+// Day returns a date-only Time, encoded like 2026-11-23.
 func Day(year int, month time.Month, day int) Time {
 	return Time(time.Date(year, month, day, 0, 0, 0, 0, time.UTC).UnixMilli() + dayMark)
 }
 
-// IsDay reports a whole day.
+// IsDay reports whether t is date-only.
 func (t Time) IsDay() bool { return t >= dayMark/2 }
 
-// In returns the instant at which a day begins in a zone, or with end the one at which it is over. An
-// instant stays as it is.
+// In resolves a date to its start in zone, or to its exclusive end if end is set. Instants are
+// returned unchanged.
 func (t Time) In(zone *time.Location, end bool) Time {
 	if !t.IsDay() {
 		return t
@@ -40,7 +40,7 @@ func (t Time) In(zone *time.Location, end bool) Time {
 
 var errTime = errors.New("must be a time like 2026-11-23T10:00:00.000Z")
 
-// AppendTime appends t as it stands in a JSON string, without quotes.
+// AppendTime appends the JSON form of t without quotes.
 func AppendTime(dst []byte, t Time) []byte {
 	if t.IsDay() {
 		return time.UnixMilli(int64(t-dayMark)).UTC().AppendFormat(dst, time.DateOnly)
@@ -55,7 +55,7 @@ func ParseTime(s string) (Time, error) {
 	return t.In(time.UTC, false), err
 }
 
-// ParseDay is ParseTime where the time zone is known later: a bare date is a whole day.
+// ParseDay is like ParseTime but keeps a bare date as a date-only Time.
 func ParseDay(s string) (Time, error) {
 	if t, err := time.Parse(time.RFC3339Nano, s); err == nil {
 		return Time(t.UnixMilli()), nil

@@ -15,10 +15,10 @@ const (
 	PointsExpired    = "POINTS_EXPIRATION"
 )
 
-// Causes of entries in the ledger of a gift card. Ours.
+// Causes of entries in the ledger of a gift card. Scrip extension.
 const (
 	CauseSale         = "SALE"          // an order pays for the card
-	CauseSaleCanceled = "SALE_CANCELED" // it does not any more
+	CauseSaleCanceled = "SALE_CANCELED" // the order no longer pays for it
 	CauseGoodwill     = "GOODWILL"
 	CauseReplacement  = "REPLACEMENT" // the money has moved from a lost card to a new one
 )
@@ -29,8 +29,7 @@ const (
 	BalanceLoyalty = "loyalty_card"
 )
 
-// Transaction is an entry of a card's ledger. Their amounts sum up to the
-// balance.
+// Transaction is an entry in a card's ledger. Entries add up to the balance.
 type Transaction struct {
 	ID                   string             `json:"id"`
 	SourceID             Nullable           `json:"source_id"`
@@ -42,11 +41,12 @@ type Transaction struct {
 	Details              TransactionDetails `json:"details"`
 	RelatedTransactionID Nullable           `json:"related_transaction_id"`
 	CreatedAt            Time               `json:"created_at"`
-	// By is ours: who made the entry, in the ledger of one card. Keys learn it only where a member of the team changed the balance by hand.
+	// By is the entry's author, in a single card's ledger. API keys see it only for manual
+	// adjustments by team members. Scrip extension.
 	By *Actor `json:"by,omitempty"`
 }
 
-// TransactionDetails say what moved the money.
+// TransactionDetails identifies the cause of a transaction.
 type TransactionDetails struct {
 	Balance    TransactionBalance `json:"balance"`
 	Order      *OrderRef          `json:"order,omitempty"`
@@ -54,20 +54,20 @@ type TransactionDetails struct {
 	Rollback   *IDRef             `json:"rollback,omitempty"`
 	// EarningRule is the rule by which an order earned points.
 	EarningRule *IDRef `json:"earning_rule,omitempty"`
-	// Branch and Reward are ours, on a customer's page: the names of where a card has paid, and of what points have bought.
+	// Branch and Reward name the store and the reward, for the customer portal. Scrip extension.
 	Branch string `json:"branch,omitempty"`
 	Reward string `json:"reward,omitempty"`
-	// Cause and OtherVoucher are ours. The second is the card that the amount came from or went to.
+	// Cause and OtherVoucher, the other card of a transfer, are Scrip extensions.
 	Cause        string `json:"cause,omitempty"`
 	OtherVoucher *IDRef `json:"other_voucher,omitempty"`
 }
 
-// TransactionBalance is the change and what stood after it, in minor units or points.
+// TransactionBalance holds a change and the resulting balance, in minor units or points.
 type TransactionBalance struct {
 	Type   string `json:"type"` // gift_voucher or loyalty_card
 	Total  int64  `json:"total"`
 	Amount int64  `json:"amount"`
-	// Points is Amount once more, as loyalty cards name it.
+	// Points repeats Amount for loyalty cards.
 	Points        Opt[int64] `json:"points,omitzero"`
 	Object        string     `json:"object"` // balance
 	Balance       int64      `json:"balance"`
@@ -78,13 +78,13 @@ type TransactionBalance struct {
 	DebtChange Opt[int64] `json:"debt_change,omitzero"`
 }
 
-// OrderRef points at an order.
+// OrderRef references an order.
 type OrderRef struct {
 	ID       string   `json:"id"`
 	SourceID Nullable `json:"source_id"`
 }
 
-// IDRef points at something by its id.
+// IDRef references an object by ID.
 type IDRef struct {
 	ID string `json:"id"`
 }

@@ -1,31 +1,31 @@
 package wire
 
-// TestEventSend is the body of POST /v1/events/test, which tries whether events arrive. Ours.
+// TestEventSend is the body of POST /v1/events/test, which tests event delivery. Scrip extension.
 type TestEventSend struct {
 	Type string `json:"type" max:"100"`
-	// Receiver is the id of a webhook or of a queue, or TestEventToAll. Without it only streams get the event: a shop may run, and
-	// its receivers may not know test events.
+	// Receiver is a webhook or queue ID, or TestEventToAll. By default only streams get the event,
+	// since production receivers may not expect tests.
 	Receiver string `json:"receiver,omitempty" max:"100"`
 }
 
-// TestEventToAll stands for all webhooks and queues that want the type.
+// TestEventToAll selects all webhooks and queues subscribed to the type.
 const TestEventToAll = "all"
 
-// TestEventSent says what came of a test event. Ours.
+// TestEventSent is the result of sending a test event. Scrip extension.
 type TestEventSent struct {
 	Event     Event              `json:"event"`
 	Receivers []TestEventArrival `json:"receivers"`
-	// Listeners is how many streams of the node have got it, such as that of scrip webhook listen.
+	// Listeners counts the streams on this node that received it, such as scrip webhook listen.
 	Listeners int64  `json:"listeners"`
 	Object    string `json:"object"` // test_event
 }
 
-// TestEventArrival is what a receiver said.
+// TestEventArrival is the delivery result for one receiver.
 type TestEventArrival struct {
 	ID      string `json:"id"`
 	Object  string `json:"object"` // webhook or sink
 	Address string `json:"address"`
-	// Status is that of a webhook's answer; 0 if there was none. Error says why the event has not arrived.
+	// Status is the webhook's HTTP status, or 0 without a response. Error describes a failure.
 	Status int64  `json:"status,omitempty"`
 	Error  string `json:"error,omitempty"`
 	Millis int64  `json:"duration_ms"`

@@ -8,15 +8,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// A field that nobody knows is ignored (W4), unless its name says that it limits, ends, spends
-// or discounts, or is nearly the name of one that does. names_table.go has the names.
+// Unknown fields are ignored (W4) unless their name suggests, or nearly matches, a limit,
+// expiration, usage or discount. See names_table.go.
 
 // misspelling is an unknown field that was probably meant for a known one.
 type misspelling struct {
 	key   string
 	meant string
-	right int  // the known one, or that beside which this does no harm; -1 for none
-	other bool // it is another name, and no slip
+	right int  // index of the field whose presence makes this harmless, or -1
+	other bool // an alias rather than a typo
 }
 
 // meantBy finds what an unknown field of an object was probably meant for.
@@ -26,21 +26,21 @@ func (f *fields) meantBy(key []byte) (m misspelling, ok bool) {
 			return m, true
 		}
 	}
-	ofOneCode := slices.Contains(f.names, "redemption") && !slices.Contains(f.names, "voucher") // whose limit stands there
+	// its limit is under "redemption"
+	ofOneCode := slices.Contains(f.names, "redemption") && !slices.Contains(f.names, "voucher")
 	if i := f.names.misspelt(key); i >= 0 && !(ofOneCode && f.names[i] == "limits" && f.judge != nil) {
 		return misspelling{string(key), f.names[i], i, false}, true
 	}
 	return m, false
 }
 
-// calledElse asks the table of other names.
 func (f *fields) calledElse(key []byte) (m misspelling, ok bool) {
 	name := meaningOf(f.object, string(key)).name
 	part, _, _ := strings.Cut(name, ".")
 	return misspelling{string(key), name, slices.Index(f.names, part), true}, name != ""
 }
 
-// unknown passes over a field that nobody knows, and remembers one that is nearly known.
+// unknown skips an unknown field and records near misses.
 func (f *fields) unknown() *FieldError {
 	var m misspelling
 	meant := false
@@ -49,7 +49,7 @@ func (f *fields) unknown() *FieldError {
 	} else if f.object != "" {
 		m, meant = f.calledElse(f.it.key)
 	}
-	// A voucher or a redemption that was read shows a card as it stands, and asks for nothing.
+	// "balance" marks a card echoed from a response, which requests nothing.
 	f.copied = f.copied || string(f.it.key) == "balance"
 	if !meant && f.judge == nil && !f.strict {
 		if f.r.d.Skip() != nil {
@@ -78,8 +78,8 @@ func (f *fields) unknown() *FieldError {
 	return nil
 }
 
-// nearMiss refuses the first field that unknown remembers. Of a redemption, in which shops send
-// whole carts, only where the right one is missing.
+// nearMiss rejects the first recorded near miss. Redemptions, which carry whole carts, reject it
+// only if the intended field is missing.
 func (f *fields) nearMiss() *FieldError {
 	for _, m := range f.misspelt {
 		there := m.right >= 0 && (f.seen&^f.null)&(f.beside|1<<m.right) != 0
@@ -91,10 +91,9 @@ func (f *fields) nearMiss() *FieldError {
 	return nil
 }
 
-// shownBeside are the objects that say what a code is worth and how often it may be used.
-// A field of them that nobody knows is refused, since it may say that less is left. The names are
-// those that answers have beside the fields of the request, here and at Voucherify: they may
-// be sent back.
+// shownBeside lists the types that define a code's value and usage limit. Their unknown fields are
+// rejected, since they may reduce the value. The listed Scrip and Voucherify response fields may be
+// echoed back.
 var shownBeside = map[string]fieldNames{
 	"Gift":                {"object"},
 	"GiftAmount":          {"object", "effect", "locked_balance", "origin"},
@@ -104,11 +103,11 @@ var shownBeside = map[string]fieldNames{
 	"Discount":            {"object", "name"},
 }
 
-// exportShown is what an export shows beside what was asked.
+// exportShown lists an export's response-only fields.
 var exportShown = fieldNames{"id", "object", "created_at", "status", "channel", "result", "user_id", "rows", "reason"}
 
-// settingsShown are the objects with settings of a project, and what answers show beside them. A setting that nobody
-// knows is refused: whoever writes one relies on it.
+// settingsShown maps settings types to their response-only fields. Unknown settings are rejected,
+// since the caller relies on them.
 var settingsShown = map[string]fieldNames{
 	"ProjectUpdate":       {"id", "object", "name", "created_at", "updated_at"},
 	"StackingRulesUpdate": nil,
@@ -117,11 +116,10 @@ var settingsShown = map[string]fieldNames{
 
 var redemptionShown = fieldNames{"object", "url", "locked_quantity", "data_ref", "redemption_entries", "total"}
 
-// tierShown is what a tier that was read has beside the fields of an update.
+// tierShown lists a tier's response-only fields.
 var tierShown = fieldNames{"summary", "campaign", "campaign_id", "validation_rule_assignments"}
 
-// judgeOf returns what decides on the fields of a type that nobody knows; nil where they are
-// ignored.
+// judgeOf returns the check for a type's unknown fields, or nil if they are ignored.
 func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError {
 	switch typeName {
 	case "VoucherCreate", "VoucherUpdate", "GenerateRequest", "CampaignCreate", "CampaignUpdate", "CampaignVoucher",
@@ -165,7 +163,7 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 		return nil
 	}
 	return func(name string, value []byte) *FieldError {
-		// Of what is left, a zero says something; of what is used, it says that nothing is.
+		// Zero is significant for a remaining value but harmless for usage.
 		column := meaningOf(ofCode, name).name
 		if column == "kept" || (column == "spent" || strings.HasPrefix(column, "redeemed_")) && string(value) == "0" || slices.Contains(beside, name) || asksNothing(value) && string(value) != "0" {
 			return nil
@@ -174,12 +172,12 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 	}
 }
 
-// restriction refuses an unknown field of a voucher or a campaign that says that it is limited, ends, is
-// switched off or was spent, by the names that columns have, too. of is the type that has the field.
+// restriction rejects an unknown voucher or campaign field that suggests a limit, expiration,
+// disabled state or usage, based on column names. of is the enclosing type.
 func restriction(of, name string, value []byte) *FieldError {
 	switch name {
 	case "object", "id", "publish", "assets", "categories", "created_at", "updated_at", "holder", "has_pin", "pin_wait_until":
-		return nil // of what lists show, these restrict nothing
+		return nil // harmless response fields
 	case "validation_rules_assignments", "validation_rule_assignments": // of campaigns and codes, and of tiers
 		return assignedRules(value)
 	}
@@ -212,7 +210,7 @@ func restriction(of, name string, value []byte) *FieldError {
 			return notSupported("", `is not a field here; did you mean active? Send {"active": false} to disable the code`)
 		}
 		return bad
-	case "active": // what is said to be on is on
+	case "active": // true is the default
 		if cell = strings.ToLower(cell); cell == "" || cell == "null" || cell == "true" || cell == "1" {
 			return nil
 		}
@@ -231,7 +229,7 @@ func restriction(of, name string, value []byte) *FieldError {
 // shortValue is the length up to which a value is repeated in an example.
 const shortValue = 40
 
-// takesOff shows where a discount belongs.
+// takesOff returns an error that shows the correct discount syntax.
 func takesOff(of, name, value string) *FieldError {
 	kind, field := DiscountAmount, "amount_off"
 	if strings.Contains(strings.ToLower(name), "percent") || strings.Contains(value, "%") {
@@ -247,7 +245,7 @@ func takesOff(of, name, value string) *FieldError {
 	return notSupported("", `must be inside discount: %s`, example)
 }
 
-// assignedRules refuses a code that was bound by rules.
+// assignedRules rejects a code with validation rule assignments.
 func assignedRules(value []byte) (bad *FieldError) {
 	if len(value) == 0 || value[0] != '{' {
 		return nil
@@ -262,8 +260,8 @@ func assignedRules(value []byte) (bad *FieldError) {
 	return bad
 }
 
-// figure refuses a number, a date or true in a field that nobody knows and whose name may be that of
-// money, a limit, an end or a state, as the columns of a CSV file are (figures.go).
+// figure rejects a number, date or true in an unknown field whose name may be significant, as
+// VoucherCSV.Unclear does for columns.
 func figure(name string, value []byte) *FieldError {
 	cell := strings.Trim(string(value), `"`)
 	if value[0] == '{' || value[0] == '[' || saysNothing(cell, true) || !isFigure(cell) {

@@ -1,28 +1,27 @@
 package wire
 
-// ValidationResponse is the answer of POST /v1/validations: HTTP 200 also when
-// Valid is false; then the refusal stands in the redeemable's result.
+// ValidationResponse is the response to POST /v1/validations. The status is 200 even if Valid is
+// false; the decline is in the redeemable's result.
 type ValidationResponse struct {
 	Valid bool `json:"valid"`
-	// Redeemables has the verdict on each, in the order in which they are applied.
-	// Those that are not applicable stand in the lists of theirs as well, and in ModePartial
-	// only there, unless none is applicable.
+	// Redeemables holds the results in application order. Those not applied also appear in
+	// Inapplicable or Skipped, and in ModePartial only there, unless none applies.
 	Redeemables []RedeemableResult `json:"redeemables"`
-	// Inapplicable is there in ModePartial alone: clients take it for the sign that the
-	// others were assessed without these. With DefaultsVoucherify it is there in both modes.
+	// Inapplicable is set only in ModePartial, since clients infer from it that the rest were
+	// evaluated without these. With DefaultsVoucherify it is set in both modes.
 	Inapplicable []RedeemableResult `json:"inapplicable_redeemables,omitempty"`
 	Skipped      []RedeemableResult `json:"skipped_redeemables,omitempty"`
-	// Order is the order after all that are applicable.
+	// Order is the order after all applicable redeemables.
 	Order      *OrderCalculated `json:"order,omitempty"`
 	TrackingID string           `json:"tracking_id,omitempty"`
-	// Session is there when something was reserved.
+	// Session is set if a reservation was made.
 	Session *SessionGranted `json:"session,omitempty"`
-	// AsOf is ours: the instant for which the answer holds.
+	// AsOf is the evaluation time. Scrip extension.
 	AsOf          Time          `json:"as_of,omitzero"`
 	StackingRules StackingRules `json:"stacking_rules"`
 }
 
-// VoucherValidation is the answer of the older POST /v1/vouchers/{code}/validate.
+// VoucherValidation is the response to the older POST /v1/vouchers/{code}/validate.
 type VoucherValidation struct {
 	Valid          bool             `json:"valid"`
 	Code           string           `json:"code"`
@@ -39,19 +38,19 @@ type VoucherValidation struct {
 	StartDate      Time             `json:"start_date,omitzero"`
 	ExpirationDate Time             `json:"expiration_date,omitzero"`
 	Metadata       Raw              `json:"metadata,omitempty"`
-	// Reason and Error are there when Valid is false.
+	// Reason and Error are set if Valid is false.
 	Reason string `json:"reason,omitempty"`
 	Error  *Error `json:"error,omitempty"`
 }
 
-// AppendMinimal appends what "Prefer: return=minimal" asks for. The other
-// fields repeat what stands in the redeemables.
+// AppendMinimal appends the "Prefer: return=minimal" form, omitting fields that repeat the
+// redeemables.
 func (a *ValidationResponse) AppendMinimal(dst []byte) []byte {
 	w := writer{buf: dst}
 	w.open()
 	w.bool("valid", a.Valid)
 	w.results("redeemables", a.Redeemables)
-	if len(a.Redeemables) > 0 && a.Redeemables[0].Status == Applicable { // the others may be missing there
+	if len(a.Redeemables) > 0 && a.Redeemables[0].Status == Applicable { // Redeemables may omit the others
 		w.leftOut(a.Inapplicable, a.Skipped)
 	}
 	if a.Order != nil {

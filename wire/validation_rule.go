@@ -1,15 +1,15 @@
 package wire
 
-// ValidationRule is a set of rules that orders and redemptions must meet where a campaign
-// follows it.
+// ValidationRule is a set of conditions on the orders and redemptions of the campaigns it is
+// assigned to.
 type ValidationRule struct {
 	ID   string   `json:"id"`
 	Name Nullable `json:"name"`
-	// Rules has the rules by their keys, and under logic how they are joined.
+	// Rules maps keys to conditions. The "logic" member combines them.
 	Rules Raw `json:"rules"`
-	// BundleRules are null: clients read the member, and a rule here has none.
+	// BundleRules is always null, but clients read it.
 	BundleRules *struct{} `json:"bundle_rules"`
-	// Error is for who is refused by a rule that has no message of its own.
+	// Error is the fallback message for conditions without their own.
 	Error            *RuleError  `json:"error,omitempty"`
 	ApplicableTo     RuleTargets `json:"applicable_to"`
 	Type             string      `json:"type"`
@@ -22,24 +22,24 @@ type ValidationRule struct {
 	Notices []string `json:"notices,omitempty"`
 }
 
-// RuleError has what a refused customer is told.
+// RuleError is the decline message shown to customers.
 type RuleError struct {
 	Message string `json:"message,omitempty"`
-	// Messages are ours: the same by the tags of languages, as de or pt-BR.
+	// Messages maps language tags such as de or pt-BR to translations. Scrip extension.
 	Messages map[string]string `json:"messages,omitempty"`
 }
 
-// RuleTargets says which items the discounts are for that follow a rule. Each element is a RuleTarget.
+// RuleTargets selects the items discounted under a rule. Each element is a RuleTarget.
 type RuleTargets struct {
 	Excluded    []Raw `json:"excluded"`
 	Included    []Raw `json:"included"`
 	IncludedAll bool  `json:"included_all"`
 }
 
-// RuleTargetsAsked is RuleTargets in a request. Without Included all items are included. The lists are pointers
-// because programs compare this type, which Go does not do with slices.
+// RuleTargetsAsked is RuleTargets in a request. Without Included, all items are included. The
+// pointers keep the type comparable.
 type RuleTargetsAsked struct {
-	// IncludedAll includes what Included does not name, too.
+	// IncludedAll also includes items not in Included.
 	IncludedAll Opt[bool]     `json:"included_all,omitzero"`
 	Included    *[]RuleTarget `json:"included,omitempty" most:"200"`
 	Excluded    *[]RuleTarget `json:"excluded,omitempty" most:"200"`
@@ -60,7 +60,7 @@ type RuleTarget struct {
 	// QuantityLimit caps the units of each line, AggregatedQuantityLimit those of all together.
 	QuantityLimit           Opt[int64] `json:"quantity_limit,omitzero"`
 	AggregatedQuantityLimit Opt[int64] `json:"aggregated_quantity_limit,omitzero"`
-	// These may say what holds anyway: 1 and ITEM. Strict changes nothing.
+	// Repeat and Target accept only their defaults, 1 and ITEM. Strict has no effect.
 	Repeat Opt[int64] `json:"repeat,omitzero"`
 	Target string     `json:"target,omitempty" enum:"ITEM" later:"UNIT"`
 	Strict Opt[bool]  `json:"strict,omitzero"`
@@ -98,7 +98,8 @@ type ValidationRuleUpdate struct {
 type ValidationRuleAssign struct {
 	RelatedObjectType string `json:"related_object_type,omitempty" enum:"campaign,voucher,promotion_tier" later:"earning_rule,distribution,reward_assignment"`
 	RelatedObjectID   string `json:"related_object_id,omitempty" max:"255"`
-	// Voucher, Campaign and PromotionTier say both at once, as the JavaScript SDK does.
+	// Voucher, Campaign and PromotionTier are shorthands for type and ID, used by the JavaScript
+	// SDK.
 	Voucher       string `json:"voucher,omitempty" max:"255"`
 	Campaign      string `json:"campaign,omitempty" max:"255"`
 	PromotionTier string `json:"promotion_tier,omitempty" max:"255"`
@@ -107,7 +108,7 @@ type ValidationRuleAssign struct {
 // ObjectCampaign is a RelatedObjectType, as ObjectVoucher and ObjectPromotionTier are.
 const ObjectCampaign = "campaign"
 
-// RuleAssignment says that an object follows a validation rule.
+// RuleAssignment attaches a validation rule to an object.
 type RuleAssignment struct {
 	ID                string `json:"id"`
 	RuleID            string `json:"rule_id"`
@@ -117,39 +118,39 @@ type RuleAssignment struct {
 	Object            string `json:"object"` // validation_rules_assignment
 }
 
-// RuleSamplesMax is how many orders a rule is tried on at once.
+// RuleSamplesMax limits the orders in one rule test.
 const RuleSamplesMax = 100
 
-// ValidationRuleTest is the body of POST /v1/validation-rules/{id}/test. Ours.
+// ValidationRuleTest is the body of POST /v1/validation-rules/{id}/test. Scrip extension.
 type ValidationRuleTest struct {
-	// Rules and Error are a draft; without them the rule is tried as it is.
+	// Rules and Error override the stored rule with a draft.
 	Rules Raw        `json:"rules,omitempty"`
 	Error *RuleError `json:"error,omitempty"`
-	// Samples are orders to try it on, and Last is how many redemptions of late.
+	// Samples lists test orders. Last is the number of recent redemptions to test.
 	Samples []RuleSample `json:"samples,omitempty"`
 	Last    Opt[int64]   `json:"last,omitzero"`
 }
 
-// RuleSample has what a rule may ask of a redemption.
+// RuleSample is the input for evaluating a rule.
 type RuleSample struct {
 	Order    *Order    `json:"order,omitempty"`
 	Customer *Customer `json:"customer,omitempty"`
 	Metadata Raw       `json:"metadata,omitempty"`
-	Now      Time      `json:"now,omitzero" day:"whole"` // absent for the present
+	Now      Time      `json:"now,omitzero" day:"whole"` // defaults to now
 }
 
-// RuleValidation is the answer of POST /v1/validation-rules/{ruleId}/validation, which older clients
-// ask with a RuleSample.
+// RuleValidation is the response to POST /v1/validation-rules/{ruleId}/validation, which older
+// clients call with a RuleSample.
 type RuleValidation struct {
 	Valid        bool            `json:"valid"`
 	RuleID       string          `json:"rule_id"`
-	ApplicableTo DiscountTargets `json:"applicable_to"` // always empty: the rule itself has it
-	// Key and Details are ours: why the rule refuses.
+	ApplicableTo DiscountTargets `json:"applicable_to"` // always empty; see the rule
+	// Key and Details explain a decline. Scrip extension.
 	Key     string `json:"key,omitempty"`
 	Details string `json:"details,omitempty"`
 }
 
-// ValidationRuleTested is its answer.
+// ValidationRuleTested is the response to a ValidationRuleTest.
 type ValidationRuleTested struct {
 	Object string           `json:"object"` // validation_rule_test
 	Total  int64            `json:"total"`
@@ -157,12 +158,12 @@ type ValidationRuleTested struct {
 	Data   []RuleTestResult `json:"data"`
 }
 
-// RuleTestResult says what became of one order, and of each rule.
+// RuleTestResult holds the result and checks for one order.
 type RuleTestResult struct {
 	RedemptionID string         `json:"redemption_id,omitempty"`
 	Valid        bool           `json:"valid"`
-	Key          string         `json:"key,omitempty"` // of the refusal
+	Key          string         `json:"key,omitempty"` // decline reason
 	Details      string         `json:"details,omitempty"`
-	RuleKey      string         `json:"rule_key,omitempty"` // of the rule that refused
+	RuleKey      string         `json:"rule_key,omitempty"` // failed condition
 	Checks       []ExplainCheck `json:"checks"`
 }

@@ -3,25 +3,25 @@ package wire
 // Values of RedeemableResult.Status.
 const (
 	Applicable   = "APPLICABLE"
-	Inapplicable = "INAPPLICABLE" // refused, and Result.Error says why
-	Skipped      = "SKIPPED"      // never tried, and Result.Details says why
+	Inapplicable = "INAPPLICABLE" // declined; see Result.Error
+	Skipped      = "SKIPPED"      // not evaluated; see Result.Details
 )
 
-// RedeemableResult is the verdict on one redeemable. Order is the order after it and
-// after those before it.
+// RedeemableResult is the result for one redeemable. Order includes it and all earlier ones.
 type RedeemableResult struct {
 	Status string           `json:"status"`
 	ID     string           `json:"id"`
 	Object string           `json:"object"`
 	Order  *OrderCalculated `json:"order,omitempty"`
 	Result ResultDetails    `json:"result"`
-	// ApplicableTo are the lines that a discount is for, InapplicableTo those that it is not
-	// for. Both are there where the redeemable is applicable; empty means any line.
+	// ApplicableTo and InapplicableTo list an applicable discount's included and excluded targets.
+	// Empty means any line.
 	ApplicableTo   DiscountTargets `json:"applicable_to,omitzero"`
 	InapplicableTo DiscountTargets `json:"inapplicable_to,omitzero"`
 	Voucher        *Voucher        `json:"voucher,omitempty"`
 	Metadata       Raw             `json:"metadata,omitempty"`
-	// Notice is ours: why an applicable one does nothing for this order yet.
+	// Notice explains why an applicable redeemable has no effect on this order yet. Scrip
+	// extension.
 	Notice string `json:"notice,omitempty"`
 }
 
@@ -33,7 +33,7 @@ type DiscountTargets struct {
 	Object  string           `json:"object"`   // list
 }
 
-// IsZero reports a list that is not there.
+// IsZero reports whether the list is absent.
 func (t DiscountTargets) IsZero() bool { return t.Object == "" }
 
 // TargetsOf lists targets.
@@ -44,7 +44,7 @@ func TargetsOf(targets []DiscountTarget) DiscountTargets {
 	return DiscountTargets{Data: targets, Total: int64(len(targets)), DataRef: "data", Object: "list"}
 }
 
-// ResultDetails is what the redeemable would give, or why it gives nothing.
+// ResultDetails holds a redeemable's benefit, or the reason it has none.
 type ResultDetails struct {
 	Discount    *Discount     `json:"discount,omitempty"`
 	Gift        *GiftOffer    `json:"gift,omitempty"`
@@ -53,25 +53,24 @@ type ResultDetails struct {
 	Details     *ResultReason `json:"details,omitempty"`
 }
 
-// ResultReason says why a redeemable is not applied: the key of the error, or one of
-// the Skip keys.
+// ResultReason explains why a redeemable was not applied. Key is an error key or a Skip key.
 type ResultReason struct {
 	Key     string `json:"key"`
 	Message string `json:"message"`
-	// ShopperMessage is ours: as that of Error.
+	// ShopperMessage is as in Error. Scrip extension.
 	ShopperMessage string `json:"shopper_message,omitempty"`
 }
 
-// GiftOffer is how much of a gift card would be taken, and what it holds.
+// GiftOffer holds a gift card's prospective debit and its balance.
 type GiftOffer struct {
 	Credits int64      `json:"credits"`
 	Balance Opt[int64] `json:"balance,omitzero"`
-	// LockedBalance is ours: what sessions have reserved of Balance.
+	// LockedBalance is the part of Balance reserved by sessions. Scrip extension.
 	LockedBalance Opt[int64] `json:"locked_balance,omitzero"`
 }
 
-// Keys of a redeemable that was skipped. All but the last are no error keys: nothing is wrong
-// with it, and alone it might be applied.
+// Reasons for skipping a redeemable that might apply on its own. Only the last is also an error
+// key.
 const (
 	SkipLimit                  = "applicable_redeemables_limit_exceeded"
 	SkipCategoryLimit          = "applicable_redeemables_per_category_limit_exceeded"
@@ -79,12 +78,11 @@ const (
 	SkipExclusiveCategoryLimit = "applicable_exclusive_redeemables_per_category_limit_exceeded"
 	SkipExclusion              = "exclusion_rules_not_met"
 	SkipAfterRefusal           = "preceding_validation_failed"
-	// SkipNoEffect is the key of the error, too: where all are left out for it, that is why the
-	// request is refused.
+	// SkipNoEffect declines the request if every redeemable is skipped for it.
 	SkipNoEffect = KeyNoEffect
 )
 
-// SkippedFor is the verdict on a voucher that was skipped, by one of the Skip keys.
+// SkippedFor returns the result for a voucher skipped with the given Skip key.
 func SkippedFor(id, key string) RedeemableResult {
 	message := "The redeemable was skipped."
 	switch key {
@@ -107,19 +105,19 @@ func SkippedFor(id, key string) RedeemableResult {
 		Result: ResultDetails{Details: &ResultReason{Key: key, Message: message}}}
 }
 
-// RefusedWith is the verdict on a voucher that was refused.
+// RefusedWith returns the result for a declined voucher.
 func RefusedWith(id string, why *Error) RedeemableResult {
 	return RedeemableResult{Status: Inapplicable, ID: id, Object: ObjectVoucher,
 		Result: ResultDetails{Error: why, Details: &ResultReason{why.Key, why.Message, why.ShopperMessage}}}
 }
 
-// Of returns the same verdict on another kind of redeemable.
+// Of returns a copy of r with the given object type.
 func (r RedeemableResult) Of(object string) RedeemableResult {
 	r.Object = object
 	return r
 }
 
-// LeftOut returns those that are not applicable, as answers list them once more.
+// LeftOut returns the inapplicable and skipped results.
 func LeftOut(all []RedeemableResult) (inapplicable, skipped []RedeemableResult) {
 	for i := range all {
 		switch all[i].Status {
@@ -132,7 +130,6 @@ func LeftOut(all []RedeemableResult) (inapplicable, skipped []RedeemableResult) 
 	return inapplicable, skipped
 }
 
-// appendMinimal writes the head of the verdict, and how much or why.
 func (v *RedeemableResult) appendMinimal(w *writer) {
 	w.open()
 	w.str("status", v.Status)
@@ -145,7 +142,6 @@ func (v *RedeemableResult) appendMinimal(w *writer) {
 	w.close()
 }
 
-// results writes minimal verdicts.
 func (w *writer) results(name string, list []RedeemableResult) {
 	w.openList(name)
 	for i := range list {
@@ -155,7 +151,7 @@ func (w *writer) results(name string, list []RedeemableResult) {
 	w.closeList()
 }
 
-// leftOut writes the lists that are there only when they are not empty.
+// leftOut writes each list if it is non-empty.
 func (w *writer) leftOut(inapplicable, skipped []RedeemableResult) {
 	if len(inapplicable) > 0 {
 		w.results("inapplicable_redeemables", inapplicable)

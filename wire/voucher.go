@@ -7,7 +7,7 @@ const (
 	VoucherLoyalty  = "LOYALTY_CARD"
 )
 
-// Voucher is a code and what it gives, as every answer shows it.
+// Voucher is a code and its value, as returned in responses.
 type Voucher struct {
 	ID         string `json:"id"`
 	Code       string `json:"code"`
@@ -15,7 +15,8 @@ type Voucher struct {
 	CampaignID string `json:"campaign_id,omitempty"`
 	Category   string `json:"category,omitempty"`
 	CategoryID string `json:"category_id,omitempty"`
-	// Categories has that of CategoryID, or none. It is there where a voucher is what was asked for, and not in each redemption.
+	// Categories holds at most the category of CategoryID. It is set in voucher responses, not in
+	// redemptions.
 	Categories  []Category   `json:"categories,omitzero" none:"absent"`
 	Type        string       `json:"type"`
 	Discount    *Discount    `json:"discount,omitempty"`
@@ -29,20 +30,21 @@ type Voucher struct {
 	Metadata       Raw    `json:"metadata"`
 	IsReferralCode bool   `json:"is_referral_code"`
 	HolderID       string `json:"holder_id,omitempty"`
-	// Holder is ours: the holder by a name that other servers know, too. It is there where codes
-	// are what was asked for.
+	// Holder identifies the owner portably across servers. It is set in voucher responses. Scrip
+	// extension.
 	Holder     *Person `json:"holder,omitempty"`
-	ReferrerID string  `json:"referrer_id,omitempty"` // who has a referral code
-	// HolderOnly is ours: only the holder may redeem, and without one nobody.
+	ReferrerID string  `json:"referrer_id,omitempty"` // owner of a referral code
+	// HolderOnly restricts redemption to the owner; an unassigned code cannot be redeemed. Scrip
+	// extension.
 	HolderOnly bool `json:"holder_only,omitempty"`
-	// Deleted is ours: the code is gone and its redemptions remain.
+	// Deleted marks a deleted code whose redemptions remain. Scrip extension.
 	Deleted bool `json:"deleted,omitempty"`
-	HasPIN  bool `json:"has_pin,omitempty"` // ours
-	// PIN is ours: it is there in the answer that draws it, and in no other. PINWaitUntil is there where a voucher is what
-	// was asked for: after wrong PINs it takes none until then.
+	HasPIN  bool `json:"has_pin,omitempty"` // Scrip extension
+	// PIN is returned only when generated. PINWaitUntil, set in voucher responses, is the end of
+	// the lockout after wrong PINs. Scrip extension.
 	PIN          *string `json:"pin,omitempty"`
 	PINWaitUntil Time    `json:"pin_wait_until,omitzero"`
-	// Assets are there where a voucher is what was asked for, or what was published.
+	// Assets is set in voucher and publication responses.
 	Assets               *VoucherAssets     `json:"assets,omitempty"`
 	Publish              *PublishSummary    `json:"publish,omitempty"`
 	Redemption           *RedemptionSummary `json:"redemption,omitempty"`
@@ -51,48 +53,48 @@ type Voucher struct {
 	CreatedAt Time   `json:"created_at"`
 	UpdatedAt Time   `json:"updated_at,omitzero"`
 	Object    string `json:"object"` // voucher
-	// Notices are ours: what a change means for what was redeemed before, and what still stands against a redemption.
+	// Notices describe a change's effect on earlier redemptions, and anything still blocking
+	// redemption. Scrip extension.
 	Notices []string `json:"notices,omitempty"`
 }
 
-// RedemptionSummary says how often a voucher may be and was redeemed.
+// RedemptionSummary holds a voucher's usage limit and count.
 type RedemptionSummary struct {
 	Object string `json:"object"` // list
 	// Quantity is the limit; null means unlimited.
 	Quantity         Opt[int64] `json:"quantity"`
 	RedeemedQuantity int64      `json:"redeemed_quantity"`
-	// LockedQuantity is ours: the uses that sessions have reserved. The rest of
-	// Quantity is free.
+	// LockedQuantity counts the uses reserved by sessions. Scrip extension.
 	LockedQuantity Opt[int64] `json:"locked_quantity,omitzero"`
-	// RedeemedAmount is what was taken from a gift card.
+	// RedeemedAmount is the amount spent from a gift card.
 	RedeemedAmount Opt[int64] `json:"redeemed_amount,omitzero"`
-	// RedeemedPoints is what was spent of a loyalty card.
+	// RedeemedPoints counts the points spent from a loyalty card.
 	RedeemedPoints Opt[int64] `json:"redeemed_points,omitzero"`
-	// PerCustomer is ours: the limit for one customer.
+	// PerCustomer is the per-customer limit. Scrip extension.
 	PerCustomer Opt[int64] `json:"per_customer,omitzero"`
-	// RedeemedBy is ours: who used a code that is limited by customer, and how often. It is there
-	// where codes are what was asked for, and absent where there are too many.
+	// RedeemedBy holds per-customer usage of a code with such a limit. It is set in voucher
+	// responses unless the list is too long. Scrip extension.
 	RedeemedBy *Users `json:"redeemed_by,omitempty"`
 	URL        string `json:"url"`
 }
 
-// VoucherAssets are pictures of the code for scanners.
+// VoucherAssets holds scannable images of a code.
 type VoucherAssets struct {
 	QR *Asset `json:"qr"`
-	// Barcode is absent for codes that have none: with other characters than ASCII, or longer than 80.
+	// Barcode is absent for non-ASCII codes and those over 80 characters.
 	Barcode *Asset `json:"barcode,omitempty"`
 }
 
-// Asset is a picture. Whoever knows its address sees it.
+// Asset is an image, accessible to anyone with its URL.
 type Asset struct {
 	ID  string `json:"id"`
 	URL string `json:"url"`
 }
 
-// PublishSummary leads to the publications of a voucher.
+// PublishSummary links to a voucher's publications.
 type PublishSummary struct {
 	Object string `json:"object"` // list
-	Count  int64  `json:"count"`  // only where one voucher is read; 0 in all other answers
+	Count  int64  `json:"count"`  // 0 except when reading a single voucher
 	URL    string `json:"url"`
 }
 
@@ -114,28 +116,29 @@ type VoucherCreate struct {
 	Active         Opt[bool]       `json:"active,omitzero"`
 	AdditionalInfo string          `json:"additional_info,omitempty"`
 	Metadata       Raw             `json:"metadata,omitempty"`
-	// HolderID is ours: only this customer, an id or a source id, may redeem.
+	// HolderID restricts the code to a customer, by ID or source ID. Scrip extension.
 	HolderID string `json:"holder_id,omitempty" max:"255"`
-	// Holder is the same by a name that other servers know, too. It counts where HolderID is
-	// absent or another server's.
+	// Holder identifies the owner if HolderID is absent or from another server.
 	Holder *Person `json:"holder,omitempty"`
-	// HolderOnly is ours: without a holder nobody may redeem.
+	// HolderOnly prevents redemption until the code has an owner. Scrip extension.
 	HolderOnly Opt[bool] `json:"holder_only,omitzero"`
-	// PIN is ours: whoever types the code has to give this, too. With DrawPIN the server draws one, and the answer has it.
+	// PIN is required when the code is typed. With DrawPIN the server generates and returns one.
+	// Scrip extension.
 	PIN     string `json:"pin,omitempty"`
 	DrawPIN bool   `json:"draw_pin,omitempty"`
-	// HasPIN is what an answer says of a code. Without one of the two above it is refused: the copy would pay without a PIN.
+	// HasPIN is echoed from a response. It requires PIN or DrawPIN, so that a copy cannot lose its
+	// PIN.
 	HasPIN bool `json:"has_pin,omitempty"`
 	// ValidationRules has the id of a validation rule that redemptions of this code must meet.
 	ValidationRules []string `json:"validation_rules,omitempty" max:"255"`
-	// Conditions are those of a row of a file, of which the import makes such a rule.
+	// Conditions comes from an import row and becomes a validation rule.
 	Conditions *Conditions `json:"-"`
-	// CampaignText is the campaign of a row of a file, as an export has it.
+	// CampaignText is an import row's campaign, in export format.
 	CampaignText string `json:"-"`
-	// Written is the code as a file has it, where it is stored as people type it.
+	// Written is the file's original spelling, if the code was normalized.
 	Written string `json:"-"`
-	// CopyOf is the id in a body that was made of the answer about a code. Where that code is still here, this is
-	// a copy of it, and its uses are not this one's.
+	// CopyOf is the ID in an echoed voucher. If that voucher still exists, this is a copy and does
+	// not inherit its usage.
 	CopyOf string `json:"-"`
 	Schedule
 	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
@@ -148,28 +151,26 @@ type VoucherImport = VoucherCreate
 
 // RedemptionLimit is how often a code may be redeemed.
 type RedemptionLimit struct {
-	// Quantity tells null from absent: null is unlimited, absent is the default
-	// (1 for a discount code, unlimited for a card).
+	// Quantity is unlimited if null. If absent, it is 1 for discounts and unlimited for cards.
 	Quantity Opt[int64] `json:"quantity,omitzero" null:"keep"`
-	// PerCustomer is ours.
+	// PerCustomer is a Scrip extension.
 	PerCustomer Opt[int64] `json:"per_customer,omitzero" null:"keep"`
 
-	// What follows is for a code that was used before, here or elsewhere: how often, and what was
-	// spent of a card. Campaigns have none of it.
+	// The remaining fields carry a code's prior usage. They do not apply to campaigns.
 	RedeemedQuantity Opt[int64] `json:"redeemed_quantity,omitzero"`
 	RedeemedAmount   Opt[int64] `json:"redeemed_amount,omitzero"`
 	RedeemedPoints   Opt[int64] `json:"redeemed_points,omitzero"`
-	// RedeemedBy says who used the code. One that is limited by customer needs it, or those
-	// who used it could use it again; an empty list says that nobody is known.
+	// RedeemedBy lists past users. A per-customer limit requires it, or they could redeem again. An
+	// empty list means they are unknown.
 	RedeemedBy *Users `json:"redeemed_by,omitempty" most:"10000"`
 }
 
-// IsZero reports that all are absent.
+// IsZero reports whether all fields are absent.
 func (l RedemptionLimit) IsZero() bool {
 	return !l.Quantity.Set && !l.PerCustomer.Set && !l.IsUsed() && l.RedeemedBy == nil
 }
 
-// IsUsed reports a code that says that it was used.
+// IsUsed reports whether l records prior usage.
 func (l RedemptionLimit) IsUsed() bool {
 	return l.RedeemedQuantity.Value > 0 || l.RedeemedAmount.Value > 0 || l.RedeemedPoints.Value > 0 || l.RedeemedBy != nil && len(*l.RedeemedBy) > 0
 }
@@ -181,10 +182,10 @@ type CodeConfig struct {
 	Charset string     `json:"charset,omitempty"`
 	Prefix  string     `json:"prefix,omitempty"`
 	Postfix string     `json:"postfix,omitempty"`
-	// Suffix is another name of Postfix, the one that the SDK's types have.
+	// Suffix is the SDK's alias for Postfix.
 	Suffix  string `json:"suffix,omitempty"`
 	Pattern string `json:"pattern,omitempty"`
-	// CheckCharacter is ours: the last random character is computed from the others.
+	// CheckCharacter makes the last random character a checksum. Scrip extension.
 	CheckCharacter bool `json:"check_character,omitempty"`
 }
 
@@ -199,23 +200,22 @@ type VoucherUpdate struct {
 	AdditionalInfo Opt[string] `json:"additional_info,omitzero" null:"keep"`
 	Metadata       Opt[Raw]    `json:"metadata,omitzero" null:"keep"`
 	HolderID       Opt[string] `json:"holder_id,omitzero" null:"keep" max:"255"`
-	// Holder is what it is in a VoucherCreate.
+	// Holder is as in VoucherCreate.
 	Holder     *Person   `json:"holder,omitempty"`
 	HolderOnly Opt[bool] `json:"holder_only,omitzero" null:"keep"`
-	// PIN and DrawPIN are what they are in a VoucherCreate. null takes the PIN away.
+	// PIN and DrawPIN are as in VoucherCreate. null removes the PIN.
 	PIN     Opt[string] `json:"pin,omitzero" null:"keep"`
 	DrawPIN bool        `json:"draw_pin,omitempty"`
-	// ValidationRules has the id of the one validation rule of the code's own.
+	// ValidationRules holds the ID of the code's own validation rule.
 	ValidationRules Opt[[]string] `json:"validation_rules,omitzero" null:"keep" max:"255"`
 	ScheduleUpdate
 	Discount   *Discount           `json:"discount,omitempty"`
 	Redemption RedemptionLimitEdit `json:"redemption,omitzero"`
-	// UpdatedAt and CreatedAt say that the request is a copy of the voucher, and how old it is.
-	// One that is older than the last change is refused where it would undo that.
+	// UpdatedAt and CreatedAt mark an echoed voucher. A stale copy is rejected if it would undo a
+	// later change.
 	UpdatedAt Opt[Time] `json:"updated_at,omitzero" copied:"true"`
 	CreatedAt Opt[Time] `json:"created_at,omitzero" copied:"true"`
-	// The fields below cannot be changed. They may be sent back as they were read; another
-	// value is refused.
+	// The fields below are immutable. They may be echoed back; a different value is rejected.
 	Type        string       `json:"type,omitempty"`
 	Gift        *GiftAmount  `json:"gift,omitempty"`
 	LoyaltyCard *LoyaltyCard `json:"loyalty_card,omitempty"`
@@ -228,14 +228,14 @@ type VoucherUpdate struct {
 	IgnoredLimit string `json:"-"`
 }
 
-// Copied is what an update has that is a copy of an object: when that was changed before it was
-// read. Such a copy is refused where it would undo a later change.
+// Copied holds the timestamps of an object echoed in an update. A stale copy is rejected if it
+// would undo a later change.
 type Copied struct {
 	UpdatedAt Opt[Time] `json:"updated_at,omitzero" copied:"true"`
 	CreatedAt Opt[Time] `json:"created_at,omitzero" copied:"true"`
 }
 
-// RedemptionLimitEdit is what an update says of limits; null means unlimited.
+// RedemptionLimitEdit updates usage limits; null means unlimited.
 type RedemptionLimitEdit struct {
 	Quantity    Opt[int64] `json:"quantity,omitzero" null:"keep"`
 	PerCustomer Opt[int64] `json:"per_customer,omitzero" null:"keep"`
@@ -244,37 +244,36 @@ type RedemptionLimitEdit struct {
 // IsZero reports that both are absent.
 func (l RedemptionLimitEdit) IsZero() bool { return !l.Quantity.Set && !l.PerCustomer.Set }
 
-// GiftAmount is what an update says of a gift card.
+// GiftAmount is the gift field of a VoucherUpdate.
 type GiftAmount struct {
 	Amount   Opt[int64] `json:"amount,omitzero"`
 	Currency string     `json:"currency,omitempty" check:"currency"` // as in Gift
-	// Balance and SubtractedAmount are sent back as they were read, when the card may have been
-	// used since.
+	// Balance and SubtractedAmount may be echoed back even if stale.
 	Balance          Opt[int64] `json:"balance,omitzero"`
 	SubtractedAmount Opt[int64] `json:"subtracted_amount,omitzero" signed:"true"`
 }
 
-// BalanceChange is the body of POST /v1/vouchers/{code}/balance. Amount is
-// negative to take away, and in points for a loyalty card.
+// BalanceChange is the body of POST /v1/vouchers/{code}/balance. Amount is negative to deduct, and
+// in points for a loyalty card.
 type BalanceChange struct {
 	Amount Opt[int64] `json:"amount,omitzero" signed:"true"`
-	// Currency is ours: that of the card. Another one is refused.
+	// Currency must match the card's currency. Scrip extension.
 	Currency string `json:"currency,omitempty" check:"currency"`
-	// SourceID names this change of the card: a second request with it is answered with
-	// the first, whatever its Idempotency-Key.
+	// SourceID deduplicates the change per card: a repeat returns the first response regardless of
+	// Idempotency-Key.
 	SourceID string `json:"source_id,omitempty" max:"255"`
 	Reason   string `json:"reason,omitempty"`
-	// Goodwill is ours: what is added is given away, to make up for something. What support adds always is.
+	// Goodwill marks the credit as compensation. Credits by support always are. Scrip extension.
 	Goodwill bool `json:"goodwill,omitempty"`
 }
 
-// CardReplacement is the body of POST /v1/vouchers/{code}/replacement: a gift card is lost. Ours.
+// CardReplacement is the body of POST /v1/vouchers/{code}/replacement, for a lost gift card. Scrip
+// extension.
 type CardReplacement struct {
 	Reason string `json:"reason,omitempty" max:"500"`
 }
 
-// BalanceResponse is its answer. Total and Balance are both what the card holds
-// afterwards.
+// BalanceResponse is the response to a BalanceChange. Total and Balance both hold the new balance.
 type BalanceResponse struct {
 	Amount        int64     `json:"amount"`
 	Total         int64     `json:"total"`
@@ -283,15 +282,15 @@ type BalanceResponse struct {
 	Object        string    `json:"object"` // balance
 	OperationType string    `json:"operation_type"`
 	RelatedObject ObjectRef `json:"related_object"`
-	// Replayed is ours: this answer repeats an earlier one, and nothing was changed.
+	// Replayed marks a replay of an earlier response; nothing changed. Scrip extension.
 	Replayed bool `json:"replayed,omitempty"`
-	// Notice is ours: why the money cannot be spent as the card is now.
+	// Notice explains why the balance cannot currently be spent. Scrip extension.
 	Notice string `json:"notice,omitempty"`
 	// Debt is what later credits repay before they can be spent. It is absent without debt.
 	Debt int64 `json:"debt,omitempty"`
 }
 
-// ObjectRef points at something by type and id.
+// ObjectRef references an object by type and ID.
 type ObjectRef struct {
 	Type string `json:"type"`
 	ID   string `json:"id"`

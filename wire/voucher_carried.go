@@ -5,19 +5,18 @@ import (
 	"strings"
 )
 
-// What a code brings along that was used before, here or elsewhere. It is said in the fields in
-// which an answer shows it, so that what was read can be sent back.
+// Prior usage of an imported code. It uses the response fields, so responses can be imported.
 
 // Origins of the money on a gift card.
 const (
 	OriginSold     = "SOLD"
 	OriginGiven    = "GIVEN_AWAY"
 	OriginGoodwill = "GOODWILL"
-	// OriginBrought is for money that the card had before it came here.
+	// OriginBrought marks an imported balance.
 	OriginBrought = "BROUGHT_ALONG"
 )
 
-// Person names a customer as other servers know the same one, too. ID is this server's.
+// Person identifies a customer across servers. Only ID is local.
 type Person struct {
 	ID       string `json:"id,omitempty" max:"255"`
 	SourceID string `json:"source_id,omitempty" max:"255"`
@@ -27,12 +26,12 @@ type Person struct {
 
 func (p *Person) nameAlone() *string { return &p.SourceID }
 
-// Customer is the person as a request names one.
+// Customer converts p to a request Customer.
 func (p *Person) Customer() *Customer {
 	return &Customer{ID: p.ID, SourceID: p.SourceID, Email: p.Email, Phone: p.Phone}
 }
 
-// HasHolder reports a new code that is for somebody.
+// HasHolder reports whether the code has an owner.
 func (v *VoucherCreate) HasHolder() bool {
 	return v.HolderID != "" || v.Holder != nil && *v.Holder != Person{}
 }
@@ -46,17 +45,17 @@ type UsedBy struct {
 	Quantity int64  `json:"quantity,omitempty"` // absent: once
 }
 
-// Users are who used a code. In a voucher the list is behind a pointer: without one nobody said
-// who it was, and an empty list says that nobody is known.
+// Users lists a code's past users. In a voucher, a nil pointer means unspecified and an empty list
+// means unknown.
 type Users []UsedBy
 
-// Person is who it was.
+// Person returns the customer's identity.
 func (u *UsedBy) Person() Person { return Person{u.ID, u.SourceID, u.Email, u.Phone} }
 
-// Uses is how often.
+// Uses returns the usage count, at least 1.
 func (u *UsedBy) Uses() int64 { return max(u.Quantity, 1) }
 
-// AppendUsers appends the list as JSON, the form in which a column has it.
+// AppendUsers appends users as JSON, the format of the CSV column.
 func AppendUsers(dst []byte, users Users) []byte {
 	w := writer{buf: dst}
 	users.append(&w)
@@ -72,13 +71,12 @@ func (u Users) append(w *writer) {
 	w.closeList()
 }
 
-// UsersBytesMax bounds a list of users in a file: it stands in one cell, and a line has at most
-// 1 MiB.
+// UsersBytesMax limits the users cell so that its row fits in 1 MiB.
 const UsersBytesMax = 900 << 10
 
-// ParseUsers reads who used a code: the list that AppendUsers writes, or names as people write
-// them, anna:2; bert@example.com. A name with an @ is an e-mail address, one of a + and digits is
-// a phone, others are source ids. Without a number it is one use.
+// ParseUsers parses the output of AppendUsers or a list such as "anna:2; bert@example.com". A name
+// with @ is an email address, + and digits a phone number, and anything else a source ID. Counts
+// default to 1.
 func ParseUsers(cell string) (Users, *FieldError) {
 	cell = strings.TrimSpace(cell)
 	if strings.HasPrefix(cell, "[") {

@@ -11,10 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// DecodeVouchers is DecodeEach for the items of an import. Some of them were read from a
-// list, here or elsewhere: an item is refused where a field that this version does not have
-// says that the code is limited, ends or was spent. One that is refused has its Code if it
-// names one. The body may begin with a byte order mark, and be what the API answers for a list or a code.
+// DecodeVouchers is DecodeEach for imported vouchers. It rejects items whose unknown fields suggest
+// a limit, expiration or usage; a rejected item still has its Code. The body may start with a byte
+// order mark and may be an API list or voucher response.
 func DecodeVouchers(body []byte, yield func(index int, item *VoucherImport, invalid *FieldError) bool) error {
 	known := newPlan(reflect.TypeFor[VoucherImport]()).names
 	return decodeEach(listOf(body), func(index int, text []byte, item *VoucherImport, invalid *FieldError) bool {
@@ -32,7 +31,7 @@ func DecodeVouchers(body []byte, yield func(index int, item *VoucherImport, inva
 	})
 }
 
-// shape is an example for an object in whose place a number or a text stands; "" for any other fault.
+// shape returns example syntax if a scalar was given for an object, or "".
 func shape(bad *FieldError) string {
 	if !strings.HasPrefix(bad.Message, "must be an object, not ") {
 		return ""
@@ -48,7 +47,7 @@ func shape(bad *FieldError) string {
 	return ""
 }
 
-// misread refuses an item whose code is none, or that says something in fields that are not known.
+// misread rejects an item with an invalid code or significant unknown fields.
 func misread(text []byte, known fieldNames, item *VoucherImport) *FieldError {
 	if no := noCode(item.Code); item.Code != "" && no != "" && !isVoucher(text) {
 		return fieldErr(KeyInvalidCode, "code", "%s", no)
@@ -60,13 +59,13 @@ func misread(text []byte, known fieldNames, item *VoucherImport) *FieldError {
 	return unknownRestriction(text, known, alone)
 }
 
-// isVoucher reports an item that the API has answered, whose code is one whatever it looks like.
+// isVoucher reports whether the item is an API response, whose code is trusted.
 func isVoucher(text []byte) bool {
 	var item struct{ ID, Object string }
 	return json.Unmarshal(text, &item) == nil && item.Object == "voucher" && strings.HasPrefix(item.ID, coupon.PrefixVoucher)
 }
 
-// personBeside refuses somebody in a field that is not known, who may be the only one that can use the code.
+// personBeside rejects an unknown field that may name the code's owner.
 func personBeside(name string, value []byte) *FieldError {
 	cell := strings.Trim(string(value), `"`)
 	if value[0] != '"' || !namesPerson(name) || isPlaceholder(cell) || !isPerson(name, cell) {
@@ -76,8 +75,8 @@ func personBeside(name string, value []byte) *FieldError {
 		"for an owner, redemption.redeemed_by for a past user, or metadata for a note", shown(cell), strings.Replace(holderField(name, cell), "_", ".", 1))
 }
 
-// unknownRestriction looks at the fields of an item that are not known. persons says that nobody is known yet who can
-// use the code, or has used it.
+// unknownRestriction checks an item's unknown fields. persons is set if it has no owner or past
+// users yet.
 func unknownRestriction(item []byte, known fieldNames, persons bool) (bad *FieldError) {
 	eachField(item, func(name string, value []byte) bool {
 		if !slices.Contains(known, name) {
@@ -94,13 +93,13 @@ func unknownRestriction(item []byte, known fieldNames, persons bool) (bad *Field
 	return bad
 }
 
-// CheckUnits refuses a file for import in which an amount is written with a fraction, as 50.00
-// or 12.5: nobody can say in which unit the others are. 5000.0 is how some languages write 5000.
+// CheckUnits rejects an import with a fractional amount such as 50.00 or 12.5, which makes the unit
+// of the others ambiguous. It accepts 5000.0, which some languages write for 5000.
 func CheckUnits(body []byte) (bad *FieldError) {
 	money := map[string]fieldNames{"gift": {"amount", "balance"}, "discount": {"amount_off", "fixed_amount", "amount_limit", "aggregated_amount_limit"}}
 	d := jx.DecodeBytes(listOf(body))
 	if d.Next() != jx.Array {
-		return nil // which is told where it is read
+		return nil // reported during decoding
 	}
 	list, err := d.ArrIter()
 	for index := 0; err == nil && bad == nil && list.Next(); index++ {
@@ -132,7 +131,7 @@ func codeIn(item []byte) (code string) {
 	return code
 }
 
-// eachField hands out the fields of an object of valid JSON, until each returns false.
+// eachField calls each for the members of a valid JSON object until it returns false.
 func eachField(object []byte, each func(name string, value []byte) bool) {
 	var d jx.Decoder
 	d.ResetBytes(object)

@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// mayWeigh reports a name that may be that of money, a limit, an end or a state. In writing that the lists do not have, every name
-// may.
+// mayWeigh reports whether name may denote an amount, limit, expiration or status. Any non-Latin
+// name may.
 func mayWeigh(name string) bool {
 	said := words(name)
 	if len(said) == 0 || strings.ContainsFunc(name, func(c rune) bool { return unicode.IsLetter(c) && !unicode.Is(unicode.Latin, c) }) {

@@ -8,8 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// goal is a figure with what it should be. Of several rounds it is the middle one,
-// with the extremes.
+// goal compares the median across rounds with a target.
 type goal struct {
 	Name  string  `json:"name"` // N1
 	What  string  `json:"what"`
@@ -19,7 +18,7 @@ type goal struct {
 	Low   float64 `json:"low"`
 	High  float64 `json:"high"`
 	Unit  string  `json:"unit,omitempty"`
-	// Missing says that nothing was measured.
+	// Missing is set if nothing was measured.
 	Missing bool `json:"missing,omitempty"`
 }
 
@@ -28,7 +27,6 @@ func newGoal(name, what string, want float64, most bool, unit string, values []f
 	return goal{Name: name, What: what, Goal: want, Most: most, Unit: unit, Value: s.Median, Low: s.Min, High: s.Max, Missing: len(values) == 0}
 }
 
-// reached compares the middle value.
 func (g *goal) reached() bool {
 	if g.Most {
 		return !g.Missing && g.Value <= g.Goal
@@ -36,9 +34,9 @@ func (g *goal) reached() bool {
 	return !g.Missing && g.Value >= g.Goal
 }
 
-// The goals: what a run is held against on the terminal and in its JSON.
+// Performance targets, shown in terminal and JSON output.
 const (
-	goalBare        = 0.8 // with 64 connections less
+	goalBare        = 0.8 // above 64 connections
 	goalBare64      = 0.6
 	goalPostgres    = 30
 	goalBatch       = 300_000
@@ -86,7 +84,7 @@ func forConnections(connections int, many, few float64) float64 {
 	return many
 }
 
-// wide are the numbers of connections that are for throughput.
+// wide returns the connection counts above 1.
 func (r *peersReport) wide() (out []int) {
 	for _, c := range r.Settings.Connections {
 		if c > 1 {
@@ -96,7 +94,7 @@ func (r *peersReport) wide() (out []int) {
 	return out
 }
 
-// syncByRound is p50 of fdatasync about each round: the mean of before and after.
+// syncByRound averages the fdatasync p50 before and after each round.
 func (r *peersReport) syncByRound() map[int]float64 {
 	out := map[int]float64{}
 	for i := 1; i < len(r.Device); i++ {

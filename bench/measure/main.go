@@ -17,7 +17,6 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// pageDefault is the page that measurements write into, and readme the one for the headline.
 const (
 	pageDefault = "docs/concepts/benchmarks.md"
 	readme      = "README.md"
@@ -33,7 +32,6 @@ func main() {
 	}
 }
 
-// command runs one of the measurements, or what they compare Scrip with.
 func command(ctx context.Context, args []string) error {
 	if len(args) > 0 && args[0] == "peers" {
 		return peersCommand(ctx, args[1:])
@@ -56,7 +54,6 @@ func command(ctx context.Context, args []string) error {
 	return errors.New("usage: measure chart PAGE, or measure headline|features|peers|scale [flags]; -h after one lists its flags")
 }
 
-// common are the flags of all.
 type common struct {
 	binary, dir, page, json string
 	quick                   bool
@@ -70,7 +67,7 @@ func (c *common) add(f *flag.FlagSet, name string) {
 	f.BoolVar(&c.quick, "quick", false, "short runs, to see that all works; the page is left as it is unless -page is given")
 }
 
-// settle makes paths whole, so that servers may have other working directories.
+// settle makes paths absolute, since servers may use other working directories.
 func (c *common) settle(f *flag.FlagSet) (err error) {
 	if c.quick {
 		asked := false
@@ -127,7 +124,6 @@ func peersCommand(ctx context.Context, args []string) error {
 	return c.publish(r, partPeers, r.markdown(), r.Goals, r.Failures)
 }
 
-// measurePeers is the whole measurement.
 func measurePeers(ctx context.Context, s peersSettings, command string) (*peersReport, error) {
 	p, err := newPeersRun(ctx, s, command)
 	if err != nil {
@@ -150,8 +146,7 @@ func newPeersRun(ctx context.Context, s peersSettings, command string) (*peersRu
 	return &peersRun{peersSettings: s, report: r, seed: uint64(time.Now().UnixNano()), say: say}, nil
 }
 
-// publish writes all figures, the part of the page, and to the terminal the same with
-// the goals: a page for users has no use for those.
+// publish writes the JSON report, updates the page and prints the results. The page omits goals.
 func (c *common) publish(report any, part, text string, goals []goal, failures []string) error {
 	all, err := json.MarshalIndent(report, "", "  ")
 	if err != nil {
@@ -177,7 +172,6 @@ func (c *common) publish(report any, part, text string, goals []goal, failures [
 	return nil
 }
 
-// commandLine is how to repeat a measurement.
 func commandLine(target string, args []string) string {
 	if len(args) == 0 {
 		return target
@@ -185,7 +179,6 @@ func commandLine(target string, args []string) string {
 	return target + " BENCH_FLAGS='" + strings.Join(args, " ") + "'"
 }
 
-// commit is that of the working tree, as git describes it.
 func commit(ctx context.Context) string {
 	out, err := exec.CommandContext(ctx, "git", "describe", "--always", "--dirty", "--abbrev=12").Output()
 	if err != nil {

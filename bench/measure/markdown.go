@@ -44,7 +44,6 @@ func rewrite(path, part, text string) error {
 	return os.WriteFile(path, page, 0o644)
 }
 
-// markdown is the report as a part of the page.
 func (r *peersReport) markdown() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // into memory: cannot fail
@@ -81,8 +80,7 @@ func (r *peersReport) markdown() string {
 	return b.String()
 }
 
-// peer is the rate of another system under the load of a cell of Scrip, in the way of
-// asking that suits that system best; empty if it was not put under this load.
+// peer formats another system's best rate for c's load, or "" if it was not measured.
 func (r *peersReport) peer(c *cell, system string) string {
 	var cells []*cell
 	switch {
@@ -113,7 +111,6 @@ func quickText(quick bool) string {
 	return ""
 }
 
-// writeFigures is for the page: what was measured, without what it should be.
 func writeFigures(line func(string, ...any), goals []goal) {
 	line("| measurement | result | min–max |\n| --- | ---: | ---: |")
 	for i := range goals {
@@ -127,7 +124,6 @@ func writeFigures(line func(string, ...any), goals []goal) {
 	}
 }
 
-// goalsText is for the terminal: each goal, and whether it was reached.
 func goalsText(goals []goal) string {
 	var b strings.Builder
 	for i := range goals {

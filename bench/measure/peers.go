@@ -19,7 +19,6 @@ const (
 	systemPostgres = "PostgreSQL"
 )
 
-// The loads.
 const (
 	loadHot       = "one hot code"
 	loadCustomer  = "one hot code, per-customer limit"
@@ -32,29 +31,26 @@ const (
 )
 
 const (
-	// orderAmount is that of bench's own orders.
+	// orderAmount matches package bench.
 	orderAmount = 10_000
-	// customersNamed in turn: enough that no counter is always in the cache.
+	// customersNamed is large enough to cause cache misses.
 	customersNamed = 100_000
-	// answerWait is how long an answer may take, and how long the answers under way
-	// at the end may still come.
+	// answerWait also bounds the final drain.
 	answerWait = 10 * time.Second
 )
 
-// peersSettings are what the flags of `measure peers` say.
 type peersSettings struct {
 	Binary   string        `json:"-"`
 	Dir      string        `json:"-"`
 	Rounds   int           `json:"rounds"`
 	Duration time.Duration `json:"duration"`
 	WarmUp   time.Duration `json:"warm_up"`
-	// Requests ends a run before Duration does, for tests: in a time that a test has, a
-	// busy machine may answer nothing.
+	// Requests ends a run by count, so tests do not depend on machine speed.
 	Requests int64 `json:"-"`
 	// Connections of the loads; 1 is for latency.
 	Connections []int `json:"connections"`
-	// BatchTime is shorter: a batch uses codes up a hundred times as fast, and all
-	// of them are imported before and listed after.
+	// BatchTime is shorter because batches use up codes quickly, and each must be imported and
+	// audited.
 	BatchTime  time.Duration `json:"batch_duration"`
 	BatchCodes uint64        `json:"batch_codes"`
 	Quick      bool          `json:"quick"`
@@ -62,7 +58,6 @@ type peersSettings struct {
 	Only string `json:"only,omitempty"`
 }
 
-// peersRun is a measurement under way.
 type peersRun struct {
 	peersSettings
 	report *peersReport
@@ -71,7 +66,6 @@ type peersRun struct {
 	say    func(format string, args ...any)
 }
 
-// run carries out all rounds.
 func (p *peersRun) run(ctx context.Context) error {
 	if err := onDisk(p.Dir); err != nil {
 		return err
@@ -93,7 +87,7 @@ func (p *peersRun) run(ctx context.Context) error {
 			if ctx.Err() != nil {
 				return context.Cause(ctx)
 			}
-			if err != nil { // what the others did is still worth its report
+			if err != nil { // still report the other systems
 				p.report.fail("round %d, %s: the turn broke off: %v", p.round, system.name, err)
 				p.say("%s: FAILED: %v", system.name, err)
 			}
@@ -102,7 +96,6 @@ func (p *peersRun) run(ctx context.Context) error {
 	return p.device(ctx) // after the last round
 }
 
-// inDirectory gives a system an empty directory for its turn.
 func (p *peersRun) inDirectory(ctx context.Context, name string, do func(context.Context, string) error) error {
 	dir, err := os.MkdirTemp(p.Dir, "turn-")
 	if err != nil {
@@ -120,7 +113,6 @@ func removeIfThere(path string) error {
 	return nil
 }
 
-// device takes the time of fdatasync on the disk of the data.
 func (p *peersRun) device(ctx context.Context) error {
 	d, err := bench.MeasureDevice(ctx, p.Dir)
 	if err == nil {
@@ -129,15 +121,12 @@ func (p *peersRun) device(ctx context.Context) error {
 	return err
 }
 
-// load shapes a closed loop.
 func (p *peersRun) load(connections int) bench.Load {
 	return bench.Load{Connections: connections, Threads: 1, Requests: p.Requests, WarmUp: p.WarmUp, Duration: p.Duration, Timeout: answerWait, Grace: answerWait}
 }
 
-// nextSeed makes new codes and keys for every run.
 func (p *peersRun) nextSeed() uint64 { p.seed++; return p.seed }
 
-// peerLoad is one of the loads that every peer knows.
 func (p *peersRun) peerLoad(name string, connections int, rateMax uint64) *bench.PeerLoad {
 	l := &bench.PeerLoad{Label: name, Load: p.load(connections), Seed: p.nextSeed(), Count: 1}
 	switch name {
@@ -149,8 +138,7 @@ func (p *peersRun) peerLoad(name string, connections int, rateMax uint64) *bench
 	return l
 }
 
-// codesFor is how many unique codes a run may use up, generously: what one
-// connection can ask for, or the rate that a system never exceeded.
+// codesFor returns an upper bound on the unique codes a run consumes.
 func (p *peersRun) codesFor(connections int, rateMax uint64) uint64 {
 	if p.Requests > 0 {
 		return uint64(p.Requests)
@@ -166,8 +154,7 @@ func (p *peersRun) missing(hint string) {
 	}
 }
 
-// enter books one run and its audit. A finding of the audit fails the measurement,
-// not the program.
+// enter records a run. An audit error fails the report without stopping other runs.
 func (p *peersRun) enter(system, load string, connections int, r *bench.Result, audit error) {
 	s := sampleOf(p.round, r)
 	if audit != nil {

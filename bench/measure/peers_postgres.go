@@ -10,8 +10,6 @@ import (
 // postgresRateMax bounds the unique codes of a run.
 const postgresRateMax = 20_000
 
-// postgres measures PostgreSQL in one turn. Of several numbers of connections the
-// best is its own.
 func (p *peersRun) postgres(ctx context.Context, dir string) (err error) {
 	bin, ok := findPostgres()
 	if !ok {

@@ -15,20 +15,17 @@ import (
 )
 
 const (
-	// scripRateMax bounds the unique codes of a run: more than HTTP alone carries
-	// on a small machine.
+	// scripRateMax sizes the unique code set. It exceeds bare HTTP throughput on a small machine.
 	scripRateMax = 90_000
-	// batchSize is that of the goals.
-	batchSize = 100
-	// batchConnections keep the log busy; more of them only wait.
+	batchSize    = 100
+	// batchConnections is enough to saturate the log.
 	batchConnections = 16
-	// engineBatchTimes more codes are used up without HTTP.
+	// engineBatchTimes scales the code count for in-process runs.
 	engineBatchTimes = 3
-	// floodFigure is how bench names the effect of a flood of refusals.
+	// floodFigure must match the figure name in package bench.
 	floodFigure = "p99 of valid redemptions under the flood, to alone"
 )
 
-// scrip measures the server in one turn.
 func (p *peersRun) scrip(ctx context.Context, dir string) (err error) {
 	s, err := startScrip(ctx, p.Binary, filepath.Join(dir, "data"))
 	if err != nil {
@@ -56,13 +53,11 @@ func (p *peersRun) scrip(ctx context.Context, dir string) (err error) {
 	return p.flood(ctx, s)
 }
 
-// config is a scenario of one run against the server.
 func (p *peersRun) config(s *scrip, scenario string, connections int) (*bench.Config, error) {
 	t, err := s.target()
 	return &bench.Config{Scenario: scenario, Target: t, Load: p.load(connections), Runs: 1, Seed: p.nextSeed(), Version: p.report.Versions[systemScrip]}, err
 }
 
-// scenario runs one of bench, which audits it.
 func (p *peersRun) scenario(ctx context.Context, s *scrip, scenario, load string, connections int, change func(*bench.Config)) error {
 	c, err := p.config(s, scenario, connections)
 	if err != nil {
@@ -103,7 +98,6 @@ func (p *peersRun) engine(ctx context.Context, dir string) (err error) {
 	return p.benched(ctx, c, systemEngine, loadBatch)
 }
 
-// refusals asks for what does not exist, and for what is used up.
 func (p *peersRun) refusals(ctx context.Context, s *scrip) error {
 	peer, err := s.peer()
 	if err != nil {
@@ -129,7 +123,6 @@ func (p *peersRun) refusals(ctx context.Context, s *scrip) error {
 	return nil
 }
 
-// onlyRefused is the audit of declines: every request ended as one.
 func onlyRefused(r *bench.Result, told *bench.Told) error {
 	if told.Acknowledged > 0 || told.Unknown > 0 || len(r.Failures) > 0 {
 		return fmt.Errorf("%d succeeded, %d are unknown, failures %v", told.Acknowledged, told.Unknown, r.Failures)
@@ -137,7 +130,7 @@ func onlyRefused(r *bench.Result, told *bench.Told) error {
 	return nil
 }
 
-// exhaust makes the first code of a seed, of one use, and uses it.
+// exhaust creates and redeems a single-use code.
 func (s *scrip) exhaust(ctx context.Context, seed uint64) error {
 	code, err := s.code(ctx, seed, 1)
 	if err != nil {
@@ -150,7 +143,7 @@ func (s *scrip) exhaust(ctx context.Context, seed uint64) error {
 	return err
 }
 
-// code makes the first code of a seed, of so many uses; 0 is for no limit.
+// code creates the seed's first code. A limit of 0 uses means unlimited.
 func (s *scrip) code(ctx context.Context, seed uint64, uses int64) (string, error) {
 	codes := bench.NewCodes(seed)
 	code, campaign := codes.Code(0), fmt.Sprintf("code-%d", seed)
@@ -166,7 +159,6 @@ func (s *scrip) code(ctx context.Context, seed uint64, uses int64) (string, erro
 	return code, err
 }
 
-// flood measures what ten times as many guesses do to valid redemptions.
 func (p *peersRun) flood(ctx context.Context, s *scrip) error {
 	c, err := p.config(s, "guessing", 64)
 	if err != nil {
@@ -188,7 +180,6 @@ func (p *peersRun) flood(ctx context.Context, s *scrip) error {
 	return nil
 }
 
-// bare measures what HTTP alone costs.
 func (p *peersRun) bare(ctx context.Context, dir string) (err error) {
 	server, addr, err := startBare(ctx, p.Binary, dir)
 	if err != nil {

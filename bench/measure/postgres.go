@@ -18,15 +18,14 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// postgres is a server of our own behind a unix socket, which costs it less than
-// the loopback costs the others.
+// postgres is a private server on a Unix socket, which is cheaper than the other systems' loopback
+// TCP.
 type postgres struct {
 	*process
 	dsn   string
 	admin *pgx.Conn
 }
 
-// postgresHint installs it where it is missing.
 const postgresHint = "PostgreSQL is not installed: apt-get install postgresql (or scripts/bench-peers-deps.sh)"
 
 // postgresSettings keep every commit durable, and keep checkpoints and vacuuming
@@ -36,8 +35,7 @@ var postgresSettings = []string{
 	"max_wal_size=8GB", "checkpoint_timeout=30min", "autovacuum_naptime=10min", "listen_addresses=",
 }
 
-// findPostgres is the directory of the newest server's programs; Debian keeps them
-// out of the path.
+// findPostgres locates the newest server binaries, which Debian installs outside PATH.
 func findPostgres() (string, bool) {
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/postgres")
 	if err == nil && len(found) > 0 {
@@ -108,14 +106,12 @@ func (p *postgres) stop() error {
 	return errors.Join(err, os.RemoveAll(sockets))
 }
 
-// version is the server's.
 func (p *postgres) version(ctx context.Context) (string, error) {
 	var v string
 	err := p.admin.QueryRow(ctx, "SHOW server_version").Scan(&v)
 	return "PostgreSQL " + v, err
 }
 
-// fill makes the codes of a load.
 func (p *postgres) fill(ctx context.Context, l *bench.PeerLoad) error {
 	codes := bench.NewCodes(l.Seed)
 	var quantity, each any
@@ -153,7 +149,6 @@ func (p *postgres) audit(ctx context.Context, l *bench.PeerLoad, told *bench.Tol
 	return errors.Join(err, balance(told, used), emptied)
 }
 
-// peer is how goroutines ask it, one a connection.
 func (p *postgres) peer(ctx context.Context) *bench.Peer {
 	return &bench.Peer{Open: func(s *bench.Shape) (bench.Caller, error) {
 		conn, err := pgx.Connect(ctx, p.dsn)
@@ -167,7 +162,6 @@ func (p *postgres) peer(ctx context.Context) *bench.Peer {
 	}}
 }
 
-// postgresCaller is one connection.
 type postgresCaller struct {
 	conn  *pgx.Conn
 	shape *bench.Shape
@@ -192,7 +186,7 @@ func (c *postgresCaller) Call(ctx context.Context, op *bench.Op, v *bench.Verdic
 
 // Close ends the connection.
 func (c *postgresCaller) Close() {
-	_ = c.conn.Close(context.Background()) // everything on it was answered
+	_ = c.conn.Close(context.Background()) // no query is in flight
 }
 
 // idField starts the result of a successful redemption.

@@ -1,9 +1,7 @@
 package main
 
-// schema is what PostgreSQL redeems with: a row a code with room for its newer
-// versions on the same page, a row a redemption with the answer of its key, a row
-// a customer of a code. The function checks and redeems a code, in one
-// transaction; the conditional UPDATE is the lock.
+// schema leaves page space for HOT updates and stores each response under its idempotency key. A
+// redemption is one transaction, serialized by the conditional UPDATE.
 const schema = `
 CREATE TABLE voucher (
   code text PRIMARY KEY,

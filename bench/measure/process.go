@@ -14,21 +14,17 @@ import (
 )
 
 const (
-	// startWait bounds a start, stopWait an orderly end: both are for a disk that
-	// other work shares.
-	startWait = 5 * time.Minute
-	stopWait  = 3 * time.Minute
-	// lookEvery is how often a condition is looked at.
-	lookEvery = 2 * time.Millisecond
-	// logBytesShown explains a start that failed.
+	// Startup and shutdown timeouts allow for a contended disk.
+	startWait     = 5 * time.Minute
+	stopWait      = 3 * time.Minute
+	lookEvery     = 2 * time.Millisecond
 	logBytesShown = 2 << 10
 )
 
-// process is one that we started, and the only kind that we stop.
 type process struct {
 	cmd   *exec.Cmd
 	log   string
-	ended chan struct{} // closed when it is over
+	ended chan struct{} // closed on exit
 	err   error         // read after ended
 }
 
@@ -54,8 +50,7 @@ func launch(log string, cmd *exec.Cmd) (*process, error) {
 	return p, nil
 }
 
-// await looks until ready succeeds, for so long at the most. It gives up when the
-// process is over.
+// await polls until ready succeeds, the timeout elapses or the process exits.
 func (p *process) await(ctx context.Context, wait time.Duration, ready func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
@@ -76,7 +71,6 @@ func (p *process) await(ctx context.Context, wait time.Duration, ready func(cont
 	}
 }
 
-// tail is the end of the log, to explain.
 func (p *process) tail() string {
 	text, err := os.ReadFile(p.log)
 	if err != nil {
@@ -85,7 +79,7 @@ func (p *process) tail() string {
 	return strings.TrimSpace(string(text[max(0, len(text)-logBytesShown):]))
 }
 
-// stop asks the process to end by a signal, and kills it when it does not.
+// stop signals the process and kills it after stopWait.
 func (p *process) stop(by os.Signal) error {
 	select {
 	case <-p.ended:
@@ -95,7 +89,7 @@ func (p *process) stop(by os.Signal) error {
 	if err := p.cmd.Process.Signal(by); err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return err
 	}
-	late := time.AfterFunc(stopWait, func() { _ = p.cmd.Process.Kill() }) // fails when it is over, which is what we want
+	late := time.AfterFunc(stopWait, func() { _ = p.cmd.Process.Kill() }) // fails only if it has exited
 	<-p.ended
 	late.Stop()
 	var exit *exec.ExitError
@@ -116,7 +110,6 @@ func (p *process) kill() error {
 
 func (p *process) pids() []int { return []int{p.cmd.Process.Pid} }
 
-// processorTimeOf is what processes have used of the processors so far.
 func processorTimeOf(pids []int) (sum time.Duration, err error) {
 	const tick = 10 * time.Millisecond // USER_HZ, the same on every Linux
 	for _, pid := range pids {
@@ -124,7 +117,8 @@ func processorTimeOf(pids []int) (sum time.Duration, err error) {
 		if err != nil {
 			return 0, fmt.Errorf("processor time: %w", err)
 		}
-		fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:])) // the name before it may have blanks
+		// the command name may contain spaces
+		fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
 		var user, system time.Duration
 		if _, err := fmt.Sscan(strings.Join(fields[11:13], " "), &user, &system); err != nil {
 			return 0, fmt.Errorf("processor time: %w", err)
@@ -134,8 +128,7 @@ func processorTimeOf(pids []int) (sum time.Duration, err error) {
 	return sum, nil
 }
 
-// freeAddress is one of the loopback on which nobody listens. Between this and the
-// start somebody else could take it; then the start fails and says so.
+// freeAddress returns an unused loopback address. Another process may claim it first.
 func freeAddress() (string, error) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -144,7 +137,6 @@ func freeAddress() (string, error) {
 	return ln.Addr().String(), ln.Close()
 }
 
-// residentBytes is the memory of a process that is in RAM.
 func residentBytes(pid int) (int64, error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {

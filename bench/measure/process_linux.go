@@ -11,14 +11,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// belongs makes a process end with us, whatever happens to us, and keeps the
-// terminal's signals from it.
+// belongs ties a child's lifetime to this process and shields it from terminal signals.
 func belongs() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
 }
 
-// asUser is belongs as another user, and the directory given to them; as
-// ourselves where we are not root.
+// asUser runs the child as the named user and chowns dir, if this process is root.
 func asUser(name, dir string) (*syscall.SysProcAttr, error) {
 	attr := belongs()
 	if os.Geteuid() != 0 {
@@ -40,14 +38,13 @@ func asUser(name, dir string) (*syscall.SysProcAttr, error) {
 	return attr, os.Chown(dir, int(uid), int(gid))
 }
 
-// threadTime is the processor time that the calling thread has used.
 func threadTime() time.Duration {
 	var t unix.Timespec
 	_ = unix.ClockGettime(unix.CLOCK_THREAD_CPUTIME_ID, &t) // every Linux has this clock
 	return time.Duration(t.Nano())
 }
 
-// onDisk refuses file systems in memory, where syncing costs nothing.
+// onDisk rejects in-memory file systems, where syncing is free.
 func onDisk(dir string) error {
 	var fs unix.Statfs_t
 	if err := unix.Statfs(dir, &fs); err != nil {

@@ -16,5 +16,5 @@ func serveFloor(_, _ string) error { return errors.New("the floor requires Linux
 
 func onDisk(string) error { return nil }
 
-// threadTime is the wall's: who measures here sees what others took, too.
+// threadTime falls back to wall-clock time.
 func threadTime() time.Duration { return time.Duration(time.Now().UnixNano()) }

@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// peersReport is what `measure peers` found. Its JSON is kept beside the tables.
 type peersReport struct {
 	Began    time.Time         `json:"began"`
 	Machine  bench.Machine     `json:"machine"`
@@ -20,8 +19,7 @@ type peersReport struct {
 	// Device is before each round, and after the last.
 	Device []bench.Fdatasync `json:"fdatasync"`
 	Cells  []*cell           `json:"cells"`
-	// Flood is p99 of valid redemptions under a flood of refusals, to alone, by
-	// round.
+	// Flood is the ratio of p99 with and without a flood of guesses, by round.
 	Flood       []float64 `json:"flood,omitempty"`
 	NotMeasured []string  `json:"not_measured,omitempty"`
 	Failures    []string  `json:"failures,omitempty"`
@@ -46,7 +44,7 @@ type sample struct {
 	P50     float64 `json:"p50_ms"`
 	P99     float64 `json:"p99_ms"`
 	P999    float64 `json:"p999_ms"`
-	// Generator is the processor time of the generator a request, in microseconds.
+	// Generator is generator CPU time per request, in microseconds.
 	Generator float64          `json:"generator_cpu_us,omitempty"`
 	RanOut    bool             `json:"codes_ran_out,omitempty"`
 	Errors    map[string]int64 `json:"errors,omitempty"`
@@ -62,7 +60,6 @@ func sampleOf(round int, r *bench.Result) sample {
 	return s
 }
 
-// cell finds one, or makes it.
 func (r *peersReport) cell(system, load string, connections int) *cell {
 	i := slices.IndexFunc(r.Cells, func(c *cell) bool {
 		return c.System == system && c.Load == load && c.Connections == connections
@@ -78,9 +75,7 @@ func (r *peersReport) fail(format string, args ...any) {
 	r.Failures = append(r.Failures, fmt.Sprintf(format, args...))
 }
 
-// byRound is a figure of some cells in each round: the best of them, since a peer
-// that can be asked in several ways is taken at its best. Rounds that failed or
-// are missing are absent.
+// byRound returns the best value among cells for each successful round.
 func (r *peersReport) byRound(of func(*sample) float64, cells ...*cell) map[int]float64 {
 	best := map[int]float64{}
 	for _, c := range cells {
@@ -118,8 +113,7 @@ func (c *cell) over(of func(*sample) float64) bench.Spread {
 func rateOf(s *sample) float64    { return s.Rate }
 func answersOf(s *sample) float64 { return s.Answers }
 
-// answeredOf is the rate of what the load is for: redemptions, or answers where nothing
-// is redeemed.
+// answeredOf returns the redemption rate, or the response rate if nothing was redeemed.
 func answeredOf(s *sample) float64 {
 	if s.Rate > 0 {
 		return s.Rate

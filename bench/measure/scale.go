@@ -12,20 +12,17 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// scaleSettings are what the flags of `measure scale` say.
 type scaleSettings struct {
 	Binary string `json:"-"`
 	Dir    string `json:"-"`
-	// Codes is what memory, restart and lists are about; More is what one redemption
-	// is measured with, against Few.
+	// Codes sizes the memory, restart and list tests. Redemption cost is compared at More and Few.
 	Codes, More, Few uint64
 	// Generate and Import are the jobs that are timed.
 	Generate []uint64
 	Import   uint64
 	Runs     int
 	Duration time.Duration
-	// Steady is how long the latency at half of the highest load is watched: long
-	// enough that a snapshot is written meanwhile.
+	// Steady is the duration at half load. It should span a snapshot.
 	Steady time.Duration
 	WarmUp time.Duration
 	Quick  bool
@@ -33,7 +30,6 @@ type scaleSettings struct {
 	Requests int64 `json:"-"`
 }
 
-// scaleReport is what `measure scale` found.
 type scaleReport struct {
 	Began    time.Time       `json:"began"`
 	Machine  bench.Machine   `json:"machine"`
@@ -76,7 +72,6 @@ func scaleCommand(ctx context.Context, args []string) error {
 	return c.publish(r, partScale, r.markdown(), r.Goals, r.Failures)
 }
 
-// measureScale is the whole measurement.
 func measureScale(ctx context.Context, s scaleSettings, command string) (_ *scaleReport, err error) {
 	if err := onDisk(s.Dir); err != nil {
 		return nil, err
@@ -105,14 +100,13 @@ func measureScale(ctx context.Context, s scaleSettings, command string) (_ *scal
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
-		if err != nil { // what was measured before is still worth its report
+		if err != nil { // still report earlier results
 			run.fail("broke off: %v", err)
 		}
 	}
 	return r, nil
 }
 
-// markdown is the report as a part of the page.
 func (r *scaleReport) markdown() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // into memory: cannot fail
@@ -125,7 +119,6 @@ func (r *scaleReport) markdown() string {
 	return b.String()
 }
 
-// scaleRun is a measurement under way.
 type scaleRun struct {
 	scaleSettings
 	report *scaleReport

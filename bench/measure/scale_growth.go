@@ -21,13 +21,11 @@ const (
 	goalRestart = 10
 	goalTail    = 10
 	goalPage    = 10
-	// goalCost is one redemption with many codes, to few.
+	// goalCost is the ratio of redemption time with many codes to few.
 	goalCost = 1.15
-	// viewsWait is how long the lists may take to know fifty million codes.
-	viewsWait = 15 * time.Minute
-	// uploadCodes is how many codes go into one upload.
-	uploadCodes = 10_000_000
-	// loadConnections is what rates are measured with.
+	// viewsWait allows for indexing 50 million codes.
+	viewsWait       = 15 * time.Minute
+	uploadCodes     = 10_000_000
 	loadConnections = 64
 )
 
@@ -38,9 +36,8 @@ type population struct {
 	singleUse   bool
 }
 
-// growth loads one server step by step: many codes for memory, lists, restart and
-// latency, then more of them for the cost of one redemption. Memory comes before
-// the first redemption, whose journal is no part of a code.
+// growth measures one server as its code count grows. Memory is measured before any redemption, to
+// exclude the journal.
 func (r *scaleRun) growth(ctx context.Context, dir string) (err error) {
 	s, err := startScrip(ctx, r.Binary, filepath.Join(dir, "data"))
 	if err != nil {
@@ -111,8 +108,7 @@ func (r *scaleRun) compare(ctx context.Context, full *scrip, more *population, d
 	return nil
 }
 
-// populate makes a campaign and its codes, and waits until the lists know them,
-// so that nothing of it is left to do when something is measured.
+// populate imports codes and waits for indexing, which would skew measurements.
 func (r *scaleRun) populate(ctx context.Context, s *scrip, p *population) error {
 	began := time.Now()
 	if err := p.make(ctx, s.admin); err != nil {
@@ -175,7 +171,7 @@ func (r *scaleRun) redeem(ctx context.Context, s *scrip, p *population) (rate fl
 	return result.RedemptionRate, nil
 }
 
-// audited is a run after which the lists must know exactly what was acknowledged.
+// audited runs a load and checks the indexed redemptions against the acknowledged ones.
 func (r *scaleRun) audited(ctx context.Context, s *scrip, peer *bench.Peer, l *bench.PeerLoad) (*bench.Result, error) {
 	had, err := s.admin.Count(ctx, l.Label)
 	if err != nil {
@@ -214,7 +210,6 @@ func (r *scaleRun) cost(how string, few, more []float64) {
 		goalCost, "", times...)
 }
 
-// state is what the server says of itself.
 type state struct {
 	Groups []struct {
 		Name       string `json:"name"`
@@ -266,8 +261,7 @@ func (r *scaleRun) memory(ctx context.Context, s *scrip, when string) error {
 	return nil
 }
 
-// restart ends the server by a signal and takes the time until it is ready again.
-// It fails if the lists have lost codes by it.
+// restart measures startup time after a signal, and fails if redemptions were lost.
 func (r *scaleRun) restart(ctx context.Context, s *scrip, p *population, what string, by syscall.Signal) (*scrip, error) {
 	had, err := s.admin.Count(ctx, p.name)
 	if err != nil {

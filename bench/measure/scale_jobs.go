@@ -17,7 +17,6 @@ const (
 	goalImport       = 4
 )
 
-// jobs times what makes codes, each until all of them can be redeemed.
 func (r *scaleRun) jobs(ctx context.Context, dir string) (err error) {
 	s, err := startScrip(ctx, r.Binary, filepath.Join(dir, "data"))
 	if err != nil {
@@ -33,7 +32,6 @@ func (r *scaleRun) jobs(ctx context.Context, dir string) (err error) {
 	return r.job(ctx, s, "import", r.Import, goalImport)
 }
 
-// job times one kind, several times.
 func (r *scaleRun) job(ctx context.Context, s *scrip, scenario string, codes uint64, want float64) error {
 	t, err := s.target()
 	if err != nil {

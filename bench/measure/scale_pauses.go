@@ -16,22 +16,16 @@ import (
 const (
 	// goalPause is in milliseconds.
 	goalPause = 5
-	// pausesWarm codes, or half of all, are there before pauses count: the first memory
-	// of a shard is found when its first codes are made.
+	// pausesWarm codes, or half of the total, are excluded to skip the shard's initial allocation.
 	pausesWarm = 100_000
-	// snapshots is how many are taken, each after codes were added.
-	snapshots = 5
+	snapshots  = 5
 	// pausesCampaign and pausesProject own the codes.
 	pausesCampaign, pausesProject = 1, 1
 )
 
-// pauses fills a shard of this process like an import does, and notes the longest time
-// for which one entry, and the moment of a snapshot, kept everybody else waiting: they have
-// the shard for themselves. There is no log and no disk here, which others wait for
-// without being delayed.
-//
-// The figure is the processor time of the one goroutine, faults of memory included. The
-// time by the clock adds what other work of this machine took.
+// pauses measures the longest exclusive hold on a shard during imports and snapshot creation,
+// without a log or disk. It reports thread CPU time, which includes page faults but excludes other
+// processes.
 func (r *scaleRun) pauses(ctx context.Context, _ string) error {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
@@ -70,10 +64,8 @@ func (r *scaleRun) pauses(ctx context.Context, _ string) error {
 
 func millis(d time.Duration) float64 { return d.Seconds() * 1e3 }
 
-// pause is the longest of several.
 type pause struct{ used, wall time.Duration }
 
-// of measures one more.
 func (p *pause) of(f func() error) error {
 	began, used := time.Now(), threadTime()
 	err := f()
@@ -103,7 +95,6 @@ func newFiller(seed uint64) *filler {
 	}
 }
 
-// open makes the campaign.
 func (f *filler) open() error {
 	f.header.Kind = shard.KindCampaign
 	f.cmd = shard.AppendCampaign(shard.AppendHeader(nil, &f.header), &shard.Campaign{Ordinal: pausesCampaign, Project: pausesProject, Limit: 1})

@@ -18,13 +18,10 @@ import (
 )
 
 const (
-	// pageReads of each page give a median and a tail of one hundredth.
 	pageReads = 200
-	// pageSize and deepPage are those of the goal.
-	pageSize = 100
-	deepPage = 10_000
-	// steadyTries is how often the latency is watched until a snapshot is written
-	// meanwhile.
+	pageSize  = 100
+	deepPage  = 10_000
+	// steadyTries bounds the attempts to overlap with a snapshot.
 	steadyTries = 3
 	// snapshotWait is for a snapshot of fifty million codes under load, twice.
 	snapshotWait = 40 * time.Second
@@ -74,8 +71,7 @@ func (s *scrip) get(ctx context.Context, path string) error {
 	return nil
 }
 
-// tail watches the latency of an open loop at half of the highest load while a
-// snapshot is written.
+// tail measures tail latency at half load during a snapshot.
 func (r *scaleRun) tail(ctx context.Context, s *scrip, p *population) error {
 	highest := 0.0
 	for range r.Runs {
@@ -122,7 +118,6 @@ func (r *scaleRun) tail(ctx context.Context, s *scrip, p *population) error {
 	return nil
 }
 
-// snapshotIndex adds up where the newest snapshots stand.
 func (s *scrip) snapshotIndex(ctx context.Context) (sum uint64, err error) {
 	st, err := s.state(ctx)
 	if err != nil {
@@ -170,9 +165,8 @@ func (r *scaleRun) compareInProcess(ctx context.Context, dir string, more *popul
 	return nil
 }
 
-// afterSnapshot carries the load until the snapshot is written that an import leaves due: it
-// takes half of the processors for as long as it takes, which is the import's cost and
-// not a redemption's.
+// afterSnapshot applies load until the post-import snapshot finishes, so that its CPU time is not
+// attributed to redemptions.
 func (r *scaleRun) afterSnapshot(ctx context.Context, e *engine.Engine, p *population) error {
 	snapshots := func() (at []uint64) {
 		for _, g := range e.Status().Groups {

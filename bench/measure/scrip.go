@@ -19,7 +19,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// scrip is the built program as a server of its own.
 type scrip struct {
 	*process
 	data    string
@@ -30,8 +29,7 @@ type scrip struct {
 	release func()
 }
 
-// startScrip starts the program on a data directory, with the settings that it
-// has by itself, and returns when it serves.
+// startScrip starts a server with default settings and waits until it is ready.
 func startScrip(ctx context.Context, binary, data string, flags ...string) (_ *scrip, err error) {
 	s := &scrip{data: data}
 	lines, write, err := os.Pipe()
@@ -74,13 +72,11 @@ func (s *scrip) understand(first []byte) (err error) {
 	return err
 }
 
-// ready succeeds when requests should be sent.
 func (s *scrip) ready(ctx context.Context) error {
 	_, err := s.ops(ctx, "/readyz")
 	return err
 }
 
-// ops reads a page for operators.
 func (s *scrip) ops(ctx context.Context, path string) (string, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.opsURL+path, nil)
 	if err != nil {
@@ -100,7 +96,6 @@ func (s *scrip) ops(ctx context.Context, path string) (string, error) {
 	return string(text), nil
 }
 
-// stop ends it in order.
 func (s *scrip) stop() error {
 	if s.release != nil {
 		s.release()
@@ -108,10 +103,8 @@ func (s *scrip) stop() error {
 	return s.process.stop(syscall.SIGTERM)
 }
 
-// syncedLog is what every success of Scrip has behind it.
 const syncedLog = "each success is in the synced log (fdatasync) of a group of one voter before it is answered"
 
-// target is the server to bench.
 func (s *scrip) target() (bench.Target, error) {
 	u, err := url.Parse(s.url)
 	if err != nil {
@@ -120,7 +113,6 @@ func (s *scrip) target() (bench.Target, error) {
 	return bench.Target{Name: "scrip", Address: u.Host, Key: s.key, Admin: s.admin, Durability: syncedLog}, nil
 }
 
-// peer asks it as the others are asked, for loads that bench has no scenario of.
 func (s *scrip) peer() (*bench.Peer, error) {
 	t, err := s.target()
 	if err != nil {
@@ -134,8 +126,7 @@ func (s *scrip) peer() (*bench.Peer, error) {
 // perCustomer is a limit that is counted and never reached.
 const perCustomer = 1_000_000
 
-// limitedAdmin gives every campaign a limit for each customer, so that it is
-// counted as the others count it.
+// limitedAdmin adds a per-customer limit to each campaign, to match the other systems.
 type limitedAdmin struct{ bench.Admin }
 
 // CreateCampaign adds the limit.
@@ -144,7 +135,6 @@ func (a limitedAdmin) CreateCampaign(ctx context.Context, req *wire.CampaignCrea
 	return a.Admin.CreateCampaign(ctx, req)
 }
 
-// startBare starts the handler that answers the same bytes to everything.
 func startBare(ctx context.Context, binary, dir string) (_ *process, addr string, err error) {
 	if addr, err = freeAddress(); err != nil {
 		return nil, "", err
@@ -172,7 +162,6 @@ func startBare(ctx context.Context, binary, dir string) (_ *process, addr string
 	return p, addr, nil
 }
 
-// programVersion asks a built program who it is.
 func programVersion(ctx context.Context, binary string) (string, error) {
 	out, err := exec.CommandContext(ctx, binary, "version").Output()
 	if err != nil {

@@ -14,7 +14,6 @@ import (
 // partStages is the part of the page with the steps of a redemption.
 const partStages = "stages"
 
-// stage is a step of one redemption with the processor time that it may take.
 type stage struct {
 	name      string
 	pkg       string
@@ -22,10 +21,8 @@ type stage struct {
 	budget    float64 // microseconds
 }
 
-// stages are all steps of a redemption over HTTP. At the ceiling of bare HTTP on
-// two cores a request takes 26.7 µs of both, client included; three quarters of
-// that throughput leave 9 µs for everything of ours, and this is how they are
-// spent.
+// stages returns the steps of an HTTP redemption with their CPU budgets. Bare HTTP costs 26.7 µs
+// per request on two cores, including the client; reaching 75% of its throughput leaves 9 µs.
 func stages() []stage {
 	return []stage{
 		{"decode the request", "wire", "BenchmarkDecodeRedeem", 1.5},
@@ -40,12 +37,10 @@ func stages() []stage {
 }
 
 const (
-	// stageRuns of each benchmark show a spread.
 	stageRuns = "3"
 	stageTime = "300ms"
 )
 
-// stageResult is what one took, in microseconds.
 type stageResult struct {
 	Name   string    `json:"name"`
 	Budget float64   `json:"budget_us"`
@@ -76,7 +71,6 @@ func measureStages(ctx context.Context, root string) (out []stageResult, err err
 	return out, nil
 }
 
-// anchored makes each level of a benchmark's name a whole one.
 func anchored(name string) string { return "^" + strings.ReplaceAll(name, "/", "$/^") + "$" }
 
 // parseBenchmark reads the nanoseconds of each line of go test -bench.
@@ -98,8 +92,6 @@ func parseBenchmark(text string) (nanos []float64, err error) {
 	return nanos, nil
 }
 
-// stagesMarkdown is what each step took. The budgets are for the terminal and for whoever
-// changes a step.
 func stagesMarkdown(results []stageResult) string {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // into memory: cannot fail

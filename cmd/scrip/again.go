@@ -8,9 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// endServer ends the process as the engine asks for it. Where the reason is no fault, as for a node
-// of a cluster that got a snapshot while it served, the process begins anew at once, with the
-// same id, so that nobody has to start it.
+// endServer returns the engine's exit hook. For a routine restart, such as after receiving a
+// snapshot while serving, it re-executes the process under the same PID, so no supervisor is
+// needed.
 func endServer(log *slog.Logger) func(code int, reason string) {
 	return func(code int, reason string) {
 		if strings.Contains(reason, raftstore.StartAgain) {

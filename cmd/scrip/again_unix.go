@@ -7,8 +7,8 @@ import (
 	"syscall"
 )
 
-// startAgain replaces this process by a new one with the same arguments. It returns only an error.
-// Files and connections are closed, and so the lock of the data directory.
+// startAgain re-executes the binary with the same arguments, closing files, connections and the
+// data directory lock. It returns only on error.
 func startAgain() error {
 	program, err := os.Executable()
 	if err != nil {

@@ -13,10 +13,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// demoVisitor is the customer of the demo's shop whose page is linked.
+// demoVisitor is the demo customer whose portal link is printed.
 const demoVisitor = "C-1001"
 
-// announcement is what a started server prints.
+// announcement is the startup banner.
 type announcement struct {
 	URL         string `json:"url"`
 	TLSURL      string `json:"tls_url,omitempty"`
@@ -26,15 +26,14 @@ type announcement struct {
 	AppID       string `json:"app_id,omitempty"`
 	AppToken    string `json:"app_token,omitempty"`
 	Try         string `json:"try,omitempty"`
-	// Console is the address for people. Welcome is a link for the first of them.
+	// Console is the console URL, and Welcome the first owner's sign-in link.
 	Console string `json:"console"`
 	Welcome string `json:"welcome,omitempty"`
-	// Customer is a link into the page of a customer of the demo.
+	// Customer is the demo's customer portal link.
 	Customer string `json:"customer,omitempty"`
 }
 
-// announce says where the server is. The token is shown for a demo only; it is in
-// the credentials file in any case.
+// announce prints the server's addresses, and the API token only in demo mode.
 func (s *server) announce(a *app, demo *demoCode) error {
 	key := s.key
 	if key.ended {
@@ -61,7 +60,7 @@ func (s *server) announce(a *app, demo *demoCode) error {
 		switch {
 		case err == nil:
 			say.Customer = say.URL + link.Path
-		case !client.IsNotFound(err): // the data may be of somebody's own
+		case !client.IsNotFound(err): // the directory may not hold demo data
 			s.log.Warn("cannot create the customer portal link", "error", err)
 		}
 	}
@@ -89,12 +88,11 @@ func (s *server) announce(a *app, demo *demoCode) error {
 	})
 }
 
-// welcomeFile has the link for the first owner where nobody sits at a terminal.
+// welcomeFile holds the first sign-in link when stdout is not a terminal.
 const welcomeFile = "first-sign-in"
 
-// welcome returns what is printed of the link that makes who opens it the owner of the console. Without a
-// terminal what is printed goes to logs, which others read: the link is in a file then. A program that asks
-// for JSON reads it itself.
+// welcome returns the text to print for the link that grants console ownership. Unless output is a
+// terminal or JSON, the link goes to a file to keep it out of logs.
 func (s *server) welcome(a *app, url, token string) (string, error) {
 	path := filepath.Join(s.settings.Data, welcomeFile)
 	if token == "" || a.json || a.screen {
@@ -119,11 +117,10 @@ func (s *server) welcome(a *app, url, token string) (string, error) {
 	return "the link in " + path, nil
 }
 
-// curl is one line that redeems the code in any POSIX shell.
+// curl returns a POSIX shell command that redeems the code.
 func (d *demoCode) curl(url string, key credentials) string {
 	return fmt.Sprintf("curl -sS %s/v1/redemptions -H %s -H %s -H 'Content-Type: application/json' -d %s",
 		url, shellQuote("X-App-Id: "+key.AppID), shellQuote("X-App-Token: "+key.AppToken), shellQuote(d.body()))
 }
 
-// shellQuote makes one word of s, whatever is in it.
 func shellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }

@@ -17,15 +17,15 @@ import (
 	"github.com/scrip-engine/scrip/client"
 )
 
-// app is what every verb gets: where to write, and until when to work.
+// app holds the context and I/O shared by all commands.
 type app struct {
-	ctx      context.Context // ends with SIGINT or SIGTERM
+	ctx      context.Context // canceled by SIGINT or SIGTERM
 	out, err io.Writer
-	terminal bool // stderr is one: progress bars and readable logs
-	screen   bool // stdout is one: nobody else reads it
+	terminal bool // enables progress bars and text logs
+	screen   bool // stdout is a terminal, so it is not logged
 	json     bool
-	answers  io.Reader     // of who sits at the terminal; nil where nobody does
-	lines    *bufio.Reader // of answers, once something was asked
+	answers  io.Reader     // nil unless interactive
+	lines    *bufio.Reader // created by the first prompt
 	hungUp   func() bool   // see closedTerminal
 
 	parsed *kong.Context // for config show
@@ -40,13 +40,13 @@ func newApp(ctx context.Context, out, err *os.File) *app {
 	return a
 }
 
-// fail tells an error on stderr and returns its exit code; nil is done.
+// fail prints err, if any, and returns its exit code.
 func (a *app) fail(err error) int {
 	code := exitCode(err)
 	switch {
 	case err == nil || errors.Is(err, errPartly):
 	case a.json:
-		line, _ := json.Marshal(describe(err)) // of strings and integers: cannot fail
+		line, _ := json.Marshal(describe(err)) // cannot fail
 		_, _ = fmt.Fprintf(a.err, "%s\n", line)
 	default:
 		a.say("scrip: %s", oneLine(err.Error()))
@@ -57,7 +57,7 @@ func (a *app) fail(err error) int {
 	return code
 }
 
-// again says how to ask again. A verb without --key draws its key from what it is told.
+// again explains how to retry. Commands without --key derive the key from their input.
 func (a *app) again(key string) string {
 	for _, flag := range a.parsed.Flags() {
 		if flag.Name == "key" {
@@ -70,14 +70,14 @@ func (a *app) again(key string) string {
 // oneLine keeps errors.Join from spreading an error over several lines.
 func oneLine(s string) string { return strings.Join(strings.Split(strings.TrimSpace(s), "\n"), "; ") }
 
-// say tells people something that is no result. What somebody else wrote stays text in a terminal.
+// say prints a diagnostic to stderr with control characters replaced.
 func (a *app) say(format string, args ...any) {
 	for line := range strings.SplitSeq(fmt.Sprintf(format, args...), "\n") {
-		_, _ = fmt.Fprintln(a.err, printable(line)) // nobody left to tell
+		_, _ = fmt.Fprintln(a.err, printable(line)) // best effort
 	}
 }
 
-// prompt reads a line of whoever sits at the terminal, in small letters. ok is false after an interrupt, and at the end of the input.
+// prompt reads a line and lowercases it. ok is false on interrupt or EOF.
 func (a *app) prompt(text string) (line string, ok bool) {
 	line, ok = a.promptAsTyped(text)
 	return strings.ToLower(line), ok
@@ -87,10 +87,10 @@ func (a *app) promptAsTyped(text string) (line string, ok bool) {
 	if a.lines == nil {
 		a.lines = bufio.NewReader(a.answers)
 	}
-	_, _ = fmt.Fprint(a.err, text) // nobody left to tell
+	_, _ = fmt.Fprint(a.err, text) // best effort
 	typed := make(chan string, 1)
 	go func() {
-		line, _ := a.lines.ReadString('\n') // an end is a line without anything
+		line, _ := a.lines.ReadString('\n') // EOF yields ""
 		typed <- line
 	}()
 	select {
@@ -103,7 +103,7 @@ func (a *app) promptAsTyped(text string) (line string, ok bool) {
 	return strings.TrimSpace(line), line != ""
 }
 
-// show prints a result: v as JSON, or what text writes.
+// show prints a result, as JSON or by calling text.
 func (a *app) show(v any, text func(t *table)) error {
 	if a.json {
 		return a.line(v, "  ")
@@ -116,7 +116,7 @@ func (a *app) show(v any, text func(t *table)) error {
 	return nil
 }
 
-// line prints v as JSON; without an indent in one line.
+// line prints v as JSON, on one line if indent is empty.
 func (a *app) line(v any, indent string) error {
 	enc := json.NewEncoder(a.out)
 	enc.SetEscapeHTML(false)
@@ -127,17 +127,16 @@ func (a *app) line(v any, indent string) error {
 	return nil
 }
 
-// table aligns columns. Its writer keeps everything until the end, so a write
-// cannot fail before that.
+// table aligns columns. Output is buffered, so errors surface on Flush.
 type table struct{ w *tabwriter.Writer }
 
-// row writes cells side by side.
 func (t *table) row(cells ...any) {
 	for i, c := range cells {
 		if i > 0 {
 			_, _ = io.WriteString(t.w, "\t")
 		}
-		_, _ = io.WriteString(t.w, printable(strings.ReplaceAll(fmt.Sprint(c), "\n", "; "))) // of several errors
+		// flatten joined errors
+		_, _ = io.WriteString(t.w, printable(strings.ReplaceAll(fmt.Sprint(c), "\n", "; ")))
 	}
 	_, _ = io.WriteString(t.w, "\n")
 }
@@ -151,8 +150,7 @@ func (t *table) field(name string, value any) {
 
 func (t *table) blank() { _, _ = io.WriteString(t.w, "\n") }
 
-// printable replaces control characters: a name or a reason comes from somebody
-// else, and a terminal would obey what is in it.
+// printable replaces control characters to prevent terminal escape injection.
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r < ' ' || (r >= 0x7f && r < 0xa0) {

@@ -60,7 +60,7 @@ type auditVerifyCmd struct {
 
 func (c *auditVerifyCmd) Run(a *app) error {
 	var chain auditChain
-	var known *catalog.Record // the last of the file
+	var known *catalog.Record // last entry in the file
 	if c.File != "" {
 		if err := chain.readFile(c.File); err != nil {
 			return fmt.Errorf("%s: %w", c.File, err)
@@ -95,7 +95,7 @@ func (c *auditVerifyCmd) Run(a *app) error {
 	})
 }
 
-// auditChain checks entries one after the other.
+// auditChain verifies the hash chain incrementally.
 type auditChain struct {
 	last  *catalog.Record
 	first uint64

@@ -20,8 +20,7 @@ type backupCmd struct {
 	To string `required:"" help:"Directory for the backup on the server's machine, or s3://BUCKET/PREFIX; it must not exist." placeholder:"LOCATION"`
 }
 
-// Run asks the server for a backup while it goes on serving. The directory then
-// holds the cluster's secret: keep it as safe as the data.
+// Run takes an online backup. It contains the cluster secret, so protect it like the data.
 func (c *backupCmd) Run(a *app) error {
 	dir := c.To
 	if !strings.HasPrefix(dir, "s3://") {

@@ -21,26 +21,24 @@ type backupVerifyCmd struct {
 	bucketSettings
 }
 
-// verifiedBackup is what scrip backup verify prints.
 type verifiedBackup struct {
 	*engine.BackupReport
 	Restored *triedRestore `json:"restored,omitempty"`
 }
 
-// triedRestore is what a restore brought back.
+// triedRestore is the result of a test restore.
 type triedRestore struct {
 	At        wire.Time `json:"at"`
 	Campaigns int       `json:"campaigns"`
 	Codes     int       `json:"codes"`
 	Records   int       `json:"records"`
-	Seconds   float64   `json:"seconds"` // until it could be read
+	Seconds   float64   `json:"seconds"` // time until readable
 }
 
-// verifyMemory is what the process takes about: reading holds much less at a time, and this has the garbage
-// collected before there is more of it.
+// verifyMemory is the Go memory limit during verification, well above the live heap.
 const verifyMemory = 48 << 20
 
-// Run ends with code 1 when anything is missing or damaged.
+// Run exits with code 1 if anything is missing or corrupt.
 func (c *backupVerifyCmd) Run(a *app) error {
 	from := engine.RestoreConfig{From: c.Place, Cluster: c.Cluster, Bucket: c.bucket()}
 	before := debug.SetMemoryLimit(verifyMemory)
@@ -58,7 +56,7 @@ func (c *backupVerifyCmd) Run(a *app) error {
 	return errors.Join(a.show(out, out.text), report.Err())
 }
 
-// restore makes a data directory of the newest moment and opens it as a server would.
+// restore restores the latest point into a temporary directory and opens it.
 func (c *backupVerifyCmd) restore(a *app, from engine.RestoreConfig) (out *triedRestore, err error) {
 	dir, err := os.MkdirTemp(c.In, "scrip-verify-")
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// benchCmd measures a server, and checks what it answered.
+// benchCmd benchmarks a server and audits its responses.
 type benchCmd struct {
 	Scenario string `arg:"" optional:"" help:"Scenario to run; see the list above." default:"orders"`
 
@@ -60,7 +60,7 @@ type benchCmd struct {
 	Portable bool     `help:"Use the portable driver (one goroutine per connection) instead of epoll." hidden:""`
 }
 
-// Help adds what does not fit in a line each.
+// Help returns the detailed help.
 func (c *benchCmd) Help() string {
 	var b strings.Builder
 	b.WriteString("After each run, an audit retries every unknown outcome, lists all redemptions, and fails the run if any is missing, duplicated or over " +
@@ -108,7 +108,7 @@ func (c *benchCmd) Run(a *app) (err error) {
 	return errors.Join(err, c.offer(a, target, left))
 }
 
-// config is the measurement but for its target.
+// config builds the configuration, except for the target.
 func (c *benchCmd) config(a *app) (*bench.Config, error) {
 	arrivals, err := bench.ParseArrivals(c.Arrivals)
 	if err != nil {
@@ -140,8 +140,7 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 	return config, config.Load.Check()
 }
 
-// publish writes the report in every form that was asked for. A run that failed
-// is shown all the same.
+// publish writes the report in each requested format, even for a failed run.
 func (c *benchCmd) publish(a *app, r *bench.Report) error {
 	if c.HTML != "" {
 		var page strings.Builder

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// benchBareCmd serves the bare handler of bench, for whoever spawned it.
+// benchBareCmd serves the no-op baseline handler for a parent bench process.
 type benchBareCmd struct {
 	Addr string `help:"Address." default:"127.0.0.1:0" placeholder:"HOST:PORT"`
 }

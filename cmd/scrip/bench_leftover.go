@@ -13,8 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/client"
 )
 
-// mayWrite refuses a server that was there before, unless it was said in words that the
-// measurement may write into it.
+// mayWrite requires explicit consent before writing to an existing server.
 func (c *benchCmd) mayWrite(config *bench.Config) error {
 	if err := c.checkAddress(); err != nil || c.WritesToThisServer {
 		return err
@@ -32,12 +31,10 @@ func (c *benchCmd) mayWrite(config *bench.Config) error {
 		c.Target, plan.Campaigns, plan.Codes, cards))
 }
 
-// lookBack bounds the question what a measurement has left. It is asked also after an
-// interrupt.
+// lookBack limits the leftover lookup, which runs even after an interrupt.
 const lookBack = time.Minute
 
-// leftover is what stays on a server that was there before; nil for others, and where
-// nothing does.
+// leftover returns the benchmark data left on an existing server, or nil.
 func (c *benchCmd) leftover(a *app, t *bench.Target) *bench.Leftover {
 	if c.ours() {
 		return nil
@@ -65,8 +62,7 @@ func (c *benchCmd) cleaner(t *bench.Target) (*client.Client, error) {
 	return client.New(client.Config{URL: c.Target, AppID: t.Key.AppID, AppToken: t.Key.AppToken, UserAgent: "scrip-bench"})
 }
 
-// deletion is the command that deletes what a measurement left, with what this one was
-// given to reach the server. It shows no token.
+// deletion returns the cleanup command with this run's connection flags, but no token.
 func (c *benchCmd) deletion(a *app, name string) string {
 	words := []string{"scrip bench --delete", name, "--target", shellQuote(c.Target)}
 	if c.Data != "" && onCommandLine(a.parsed, "data") {
@@ -85,7 +81,7 @@ func (c *benchCmd) deletion(a *app, name string) string {
 	return strings.Join(words, " ")
 }
 
-// offer says what stays, and deletes it when somebody who is there says yes.
+// offer reports leftover data and offers to delete it.
 func (c *benchCmd) offer(a *app, t *bench.Target, left *bench.Leftover) error {
 	if left == nil {
 		return nil
@@ -98,8 +94,7 @@ func (c *benchCmd) offer(a *app, t *bench.Target, left *bench.Leftover) error {
 	return c.remove(a, t, left)
 }
 
-// agrees asks whoever sits at the terminal. Nobody, an interrupt and every other answer
-// than yes are a no.
+// agrees prompts for confirmation. It returns false if non-interactive or interrupted.
 func (a *app) agrees(question string) bool {
 	if a.answers == nil || a.json || a.ctx.Err() != nil {
 		return false
@@ -108,7 +103,7 @@ func (a *app) agrees(question string) bool {
 	return text == "y" || text == "yes"
 }
 
-// delete deletes what an earlier measurement has left.
+// delete removes an earlier benchmark's data.
 func (c *benchCmd) delete(a *app) error {
 	if c.ours() {
 		return usage(errors.New("--delete: set --target to a server URL; temporary servers leave no data"))
@@ -133,7 +128,7 @@ func (c *benchCmd) delete(a *app) error {
 	return errors.Join(err, release())
 }
 
-// remove deletes what can be and says what cannot.
+// remove deletes leftovers and reports those that are permanent.
 func (c *benchCmd) remove(a *app, t *bench.Target, left *bench.Leftover) error {
 	cl, err := c.cleaner(t)
 	if err != nil {

@@ -10,14 +10,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// ownGroup keeps a terminal's signals from a spawned server, and ends it should
-// we be killed.
+// ownGroup shields a child from terminal signals and terminates it if the parent dies.
 func ownGroup() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
 }
 
-// apart puts this process on one half of the processors, where what it starts will
-// stay; rest moves it to the others.
+// apart pins this process, and children started next, to half of the CPUs. rest moves it to the
+// other half.
 func apart() (rest func() error, err error) {
 	var all, first, second unix.CPUSet
 	if err := unix.SchedGetaffinity(0, &all); err != nil {
@@ -39,8 +38,7 @@ func apart() (rest func() error, err error) {
 	return func() error { return moveTo(&second) }, moveTo(&first)
 }
 
-// moveTo moves every thread of this process. A new one inherits the processors of
-// the thread that starts it, so it looks again until nothing is new.
+// moveTo sets every thread's affinity, rescanning because new threads inherit their creator's.
 func moveTo(cpus *unix.CPUSet) error {
 	for moved := map[string]bool{}; ; {
 		threads, err := os.ReadDir("/proc/self/task")

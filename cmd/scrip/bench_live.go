@@ -9,15 +9,13 @@ import (
 )
 
 const (
-	// liveEvery refreshes the block of a terminal; faster is not readable.
+	// liveEvery is the fastest readable refresh interval.
 	liveEvery = 250 * time.Millisecond
-	// plainEvery spaces the lines where there is no terminal.
+	// plainEvery is the progress interval without a terminal.
 	plainEvery = 2 * time.Second
 )
 
-// watchBench shows how a measurement goes: a block that refreshes itself on a
-// terminal, a line now and then elsewhere, nothing beside JSON. The caller calls
-// stop when it is over.
+// watchBench shows progress, except in JSON mode, until the caller calls stop.
 func (a *app) watchBench(c *bench.Config) (stop func()) {
 	if a.json {
 		c.Say = nil
@@ -30,14 +28,13 @@ func (a *app) watchBench(c *bench.Config) (stop func()) {
 	return func() { close(w.done); <-w.ended }
 }
 
-// watcher alone writes while a measurement runs, so that lines and the block do
-// not mix.
+// watcher is the only writer during a benchmark, so messages and progress do not interleave.
 type watcher struct {
 	*app
 	live        *bench.Live
 	said        chan string
 	done, ended chan struct{}
-	lines       int // of the block on the screen
+	lines       int // height of the progress block
 	before      bench.LiveView
 	at          time.Time
 }
@@ -65,7 +62,7 @@ func (w *watcher) run() {
 	}
 }
 
-// look shows what happened since the last look.
+// look shows progress since the previous call.
 func (w *watcher) look() {
 	v, now := w.live.Look(), time.Now()
 	seconds := now.Sub(w.at).Seconds()
@@ -89,7 +86,6 @@ func (w *watcher) look() {
 	w.block(v, rate, counts)
 }
 
-// block draws four lines.
 func (w *watcher) block(v bench.LiveView, rate, counts string) {
 	const width = 40
 	filled := int(min(1, v.Elapsed.Seconds()/max(v.Total.Seconds(), 0.001)) * width)
@@ -104,10 +100,9 @@ func (w *watcher) block(v bench.LiveView, rate, counts string) {
 	w.lines = len(lines)
 }
 
-// wipe takes the block off the screen.
 func (w *watcher) wipe() {
 	if w.lines > 0 {
-		_, _ = fmt.Fprintf(w.err, "\x1b[%dA\x1b[J", w.lines) // nobody left to tell
+		_, _ = fmt.Fprintf(w.err, "\x1b[%dA\x1b[J", w.lines) // best effort
 		w.lines = 0
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 )
 
-// residentMetric is what every Go program with Prometheus' collectors says of itself.
 const residentMetric = "process_resident_memory_bytes "
 
 // memoryFrom reads the memory of a server from its metrics.

@@ -20,13 +20,13 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// syncedLog is what every success of Scrip has behind it.
+// syncedLog describes Scrip's durability in reports.
 const syncedLog = "each success is synced (fdatasync) to the log of a single-voter group before the response"
 
 // spawnWait bounds the start of a spawned server.
 const spawnWait = 30 * time.Second
 
-// target opens what is to be measured. The caller closes it.
+// target opens the benchmark target. The caller closes it.
 func (c *benchCmd) target(a *app, config *bench.Config) (*bench.Target, func() error, error) {
 	if !c.Apart {
 		return c.open(a, config)
@@ -63,12 +63,12 @@ func (c *benchCmd) open(a *app, config *bench.Config) (*bench.Target, func() err
 	return c.connect(a)
 }
 
-// ours reports that the target ends with this program, and its data too.
+// ours reports whether the target and its data are discarded on exit.
 func (c *benchCmd) ours() bool {
 	return c.Target == "spawn" || c.Target == "engine" || c.Target == "bare"
 }
 
-// checkAddress is for a target that is none of ours.
+// checkAddress validates an external target's URL.
 func (c *benchCmd) checkAddress() error {
 	u, err := url.Parse(c.Target)
 	if err != nil || u.Scheme != "http" || u.Host == "" || u.Path != "" && u.Path != "/" {
@@ -77,7 +77,7 @@ func (c *benchCmd) checkAddress() error {
 	return nil
 }
 
-// connect measures a running server.
+// connect targets a running server.
 func (c *benchCmd) connect(a *app) (*bench.Target, func() error, error) {
 	if err := c.checkAddress(); err != nil {
 		return nil, nil, err
@@ -97,7 +97,6 @@ func (c *benchCmd) connect(a *app) (*bench.Target, func() error, error) {
 	return overHTTP(&bench.Target{Name: "server", Durability: "as the server is configured; Scrip: " + syncedLog, Dir: c.Data}, given)
 }
 
-// overHTTP completes a target that has an address.
 func overHTTP(t *bench.Target, key credentials) (*bench.Target, func() error, error) {
 	u, err := url.Parse(key.URL)
 	if err != nil {
@@ -118,7 +117,6 @@ func overHTTP(t *bench.Target, key credentials) (*bench.Target, func() error, er
 	return t, func() error { release(); return nil }, nil
 }
 
-// temporary makes a directory for one measurement.
 func (c *benchCmd) temporary() (dir string, remove func() error, err error) {
 	dir, err = os.MkdirTemp(c.Dir, "scrip-bench-")
 	if err != nil && c.Dir != "" {
@@ -159,7 +157,7 @@ func (c *benchCmd) spawn() (_ *bench.Target, _ func() error, err error) {
 	return t, func() error { return errors.Join(release(), end()) }, nil
 }
 
-// spawnBare starts the bare handler in a process of its own, as a server is.
+// spawnBare runs the baseline handler in its own process, like a real server.
 func (c *benchCmd) spawnBare() (*bench.Target, func() error, error) {
 	dir, remove, err := c.temporary()
 	if err != nil {
@@ -187,7 +185,7 @@ func (c *benchCmd) openEngine() (*bench.Target, func() error, error) {
 	return t, func() error { return errors.Join(e.Close(), remove()) }, nil
 }
 
-// child is a process that we started, and the only one that we stop.
+// child is a spawned process. Bench signals no other.
 type child struct {
 	cmd *exec.Cmd
 	log *os.File
@@ -205,7 +203,7 @@ func startSelf(logPath string, args ...string) (_ *child, first []byte, err erro
 		return nil, nil, err
 	}
 	c.cmd.Stderr = c.log
-	c.cmd.SysProcAttr = ownGroup() // a Ctrl-C in the terminal ends us, and we end it
+	c.cmd.SysProcAttr = ownGroup() // Ctrl-C reaches only the parent, which stops the child
 	out, err := c.cmd.StdoutPipe()
 	if err == nil {
 		err = c.cmd.Start()
@@ -213,18 +211,18 @@ func startSelf(logPath string, args ...string) (_ *child, first []byte, err erro
 	if err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("start %s: %w", self, err), c.log.Close())
 	}
-	slow := time.AfterFunc(spawnWait, func() { _ = c.cmd.Process.Kill() }) // then the pipe ends
+	slow := time.AfterFunc(spawnWait, func() { _ = c.cmd.Process.Kill() }) // closes the pipe
 	line, err := bufio.NewReader(out).ReadBytes('\n')
 	slow.Stop()
 	if err != nil {
-		text, _ := readBounded(logPath, 1<<20) // only to explain
+		text, _ := readBounded(logPath, 1<<20) // diagnostic only
 		return nil, nil, errors.Join(fmt.Errorf("the spawned process did not start: %s", oneLine(string(text))), c.stop())
 	}
 	go func() { _, _ = io.Copy(io.Discard, out) }() // ends with the process
 	return c, line[:len(line)-1], nil
 }
 
-// stop ends the process in order, or kills it.
+// stop sends SIGTERM, and kills the process after spawnWait.
 func (c *child) stop() error {
 	err := c.cmd.Process.Signal(syscall.SIGTERM)
 	if errors.Is(err, os.ErrProcessDone) {

@@ -13,7 +13,6 @@ type campaignCmd struct {
 	Campaign string `arg:"" help:"Campaign name or ID."`
 }
 
-// campaignState is a campaign and what came of it.
 type campaignState struct {
 	Campaign *wire.Campaign        `json:"campaign"`
 	Summary  *wire.CampaignSummary `json:"summary"`
@@ -47,7 +46,7 @@ func (c *campaignCmd) Run(a *app) error {
 	})
 }
 
-// showCampaign prints a campaign. currency is the project's, in which budgets are.
+// showCampaign prints a campaign. Budgets are in currency, the project's.
 func showCampaign(t *table, m *wire.Campaign, currency string) {
 	t.field("Campaign", m.Name)
 	t.field("State", cmp.Or(closedBy(m), "enabled"))
@@ -72,8 +71,8 @@ func showCampaign(t *table, m *wire.Campaign, currency string) {
 	}
 }
 
-// limitText names a limit of a campaign with what is used of it, if anything is known of that: "7.50 USD of
-// 50.00 USD off orders, per_campaign a day".
+// limitText formats a limit with its usage, if known: "7.50 USD of 50.00 USD off orders,
+// per_campaign a day".
 func limitText(l *wire.CampaignLimit, used wire.Opt[int64], currency string) string {
 	amount := func(n int64) string { return money(n, currency) }
 	most, say, of := l.DiscountAmount, amount, "off orders"

@@ -19,7 +19,7 @@ type campaignSetCmd struct {
 	terms
 }
 
-// Run sends only what is to change: the rest stays as it is by now.
+// Run sends only the changed fields.
 func (c *campaignSetCmd) Run(a *app) error {
 	if c.nothing() {
 		return c.empty()
@@ -75,8 +75,8 @@ func (c *campaignSetCmd) Run(a *app) error {
 	})
 }
 
-// change sends the new terms, and then switches the campaign on or off, which is a request of its own: nobody
-// redeems a code under the old terms in between.
+// change updates the terms before enabling or disabling, so a newly enabled campaign never has the
+// old terms.
 func (c *campaignSetCmd) change(ctx context.Context, cl *client.Client, req *wire.CampaignUpdate, active wire.Opt[bool]) (out *wire.Campaign, err error) {
 	var notices []string
 	if rest := c.terms; active.Set {
@@ -98,7 +98,7 @@ func (c *campaignSetCmd) change(ctx context.Context, cl *client.Client, req *wir
 	return cl.UpdateCampaign(ctx, c.Campaign, req)
 }
 
-// keptByCodes says which codes do not follow what was changed; "" where all do.
+// keptByCodes describes the codes that override the change, or returns "".
 func (c *terms) keptByCodes() string {
 	var with []string
 	if c.Limit+c.PerCustomer != "" {

@@ -23,7 +23,7 @@ type capacityCmd struct {
 	Days      float64       `help:"Days of history to retain on disk." default:"365" placeholder:"D"`
 }
 
-// Run prints what memory and disk a server needs. It asks nobody.
+// Run estimates memory and disk requirements offline.
 func (c *capacityCmd) Run(a *app) error {
 	if c.Rate != nil && *c.Rate < 0 || c.Codes < 0 || c.Cards < 0 || c.Customers < 0 || c.Limits < 0 || c.Sessions < 0 || c.Days < 0 || c.Lines < 0 || c.Hours < 24 {
 		return usage(errors.New("values must not be negative, and --hours must be at least 24, the retention of idempotency keys"))
@@ -54,7 +54,6 @@ func (c *capacityCmd) Run(a *app) error {
 	})
 }
 
-// diskLabel says for how long the disk is enough.
 func (c *capacityCmd) diskLabel() string {
 	if c.People > 0 {
 		return "Disk"
@@ -71,8 +70,7 @@ func (c *capacityCmd) ofSale() {
 	c.Days = 1
 }
 
-// proposeTrial names the command that tells whether a machine is fast enough for the sale. Memory and
-// disk do not say so.
+// proposeTrial suggests a benchmark, since the estimate does not cover speed.
 func (c *capacityCmd) proposeTrial(a *app) {
 	if c.People > 0 && !a.json {
 		a.say("to test this machine's speed: scrip bench flash-sale --people %d --within %v --codes %d --runs 1", c.People, bench.Spoken(c.Within), max(c.Codes, 1))

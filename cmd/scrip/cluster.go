@@ -17,7 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// clusterCmds ask any node, at its ops address.
+// clusterCmds work against any node's ops port.
 type clusterCmds struct {
 	Status       clusterStatusCmd   `cmd:"" help:"Show each node's role, replication lag and availability."`
 	Drain        clusterDrainCmd    `cmd:"" help:"Move leadership and requests off a node for maintenance."`
@@ -33,7 +33,7 @@ type clusterCmds struct {
 	Finalize     finalizeCmd        `cmd:"" help:"Enable the latest data formats after upgrading all nodes. Prevents downgrades."`
 }
 
-// clusterWait is what commands have that wait for a change.
+// clusterWait holds the flags of commands that wait for a cluster change.
 type clusterWait struct {
 	opsConnection
 	Timeout time.Duration `help:"How long to wait for completion. The operation continues after the timeout." default:"10m"`
@@ -97,12 +97,12 @@ func (c *clusterReplaceCmd) Run(a *app) error {
 	return c.change(a, engine.ClusterChange{Do: engine.ClusterReplace, Node: c.Node, New: c.New}, func(before, s *engine.ClusterStatus) bool {
 		old, by := nodeNamed(before, c.Node), nodeNamed(s, c.New)
 		left := !slices.ContainsFunc(s.Nodes, func(n engine.ClusterNode) bool { return n.ID == old.ID })
-		done := by.ID == old.ID && by.Reached // it was asked for before: the one of that name is the new one
+		done := by.ID == old.ID && by.Reached // a retry: the name already refers to the new node
 		return (left || done) && by.State == engine.NodeMember && by.Replaces == ""
 	})
 }
 
-// nodeNamed is a node as a status has it, or none.
+// nodeNamed returns the zero value if there is no such node.
 func nodeNamed(s *engine.ClusterStatus, name string) (none engine.ClusterNode) {
 	for _, n := range s.Nodes {
 		if n.Name == name {
@@ -112,10 +112,9 @@ func nodeNamed(s *engine.ClusterStatus, name string) (none engine.ClusterNode) {
 	return none
 }
 
-// nodeState is the state of a node, or empty if there is none of the name.
 func nodeState(s *engine.ClusterStatus, name string) string { return nodeNamed(s, name).State }
 
-// change asks for a change and waits until it is done. Asked again, it does no harm.
+// change submits a change and waits for completion. It is idempotent.
 func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(before, now *engine.ClusterStatus) bool) error {
 	ctx, cancel := context.WithTimeout(a.ctx, c.Timeout)
 	defer cancel()
@@ -148,14 +147,14 @@ func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(befo
 	}
 }
 
-// begin asks for a change. The node that takes another's place may still be starting.
+// begin submits a change, retrying while a replacement node is still starting.
 func (c *clusterWait) begin(ctx context.Context, a *app, change engine.ClusterChange) error {
 	query := url.Values{"node": {change.Node}, "new": {change.New}}
 	for told := false; ; told = true {
 		err := c.ask(ctx, http.MethodPost, "/cluster/"+change.Do, query, new(engine.ClusterChange))
 		var e *wire.Error
 		if change.New == "" || !client.IsNotFound(err) || errors.As(err, &e) && e.ResourceID != "" {
-			return err // the old one is what was not found
+			return err // anything but a missing replacement node
 		}
 		if !told {
 			a.say("scrip: waiting: %s", oneLine(err.Error()))
@@ -168,7 +167,6 @@ func (c *clusterWait) begin(ctx context.Context, a *app, change engine.ClusterCh
 	}
 }
 
-// clusterLook is between two looks at the cluster.
 const clusterLook = 300 * time.Millisecond
 
 func troubles(s *engine.ClusterStatus) (text string) {
@@ -188,7 +186,6 @@ type clusterStatusCmd struct {
 	Watch bool `help:"Refresh every two seconds until Ctrl-C."`
 }
 
-// clusterWatch is the pause of --watch.
 const clusterWatch = 2 * time.Second
 
 func (c *clusterStatusCmd) Run(a *app) error {
@@ -219,7 +216,7 @@ func (c *clusterStatusCmd) Run(a *app) error {
 	}
 }
 
-// certificateWarn is how long before its end a certificate is spoken of.
+// certificateWarn is how early to warn of certificate expiry.
 const certificateWarn = 30 * 24 * time.Hour
 
 func showCluster(t *table, s *engine.ClusterStatus) {
@@ -232,7 +229,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 	for _, n := range s.Nodes {
 		reasons, free := strings.Join(n.Reasons, "; "), rounded(n.DiskFreeBytes)
 		if !n.Reached {
-			free = "" // nobody knows
+			free = "" // unknown
 		}
 		state := n.State
 		if state == engine.NodeNoVote {
@@ -278,7 +275,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 	}
 }
 
-// refusals says which nodes refuse changes for want of room, and why, each reason once.
+// refusals lists the nodes rejecting writes for lack of capacity, grouped by reason.
 func refusals(s *engine.ClusterStatus) (all []string) {
 	of, order := map[string][]string{}, []string(nil)
 	for _, n := range s.Nodes {
@@ -295,14 +292,13 @@ func refusals(s *engine.ClusterStatus) (all []string) {
 	return all
 }
 
-// isNewer reports that all nodes know a newer format than one that is in use.
+// isNewer reports whether all nodes support a newer format than the active one.
 func isNewer(s *engine.ClusterStatus) bool {
 	return !slices.ContainsFunc(s.Nodes, func(n engine.ClusterNode) bool {
 		return slices.ContainsFunc(s.Groups, func(g engine.ClusterGroup) bool { return g.ActiveVersion == 0 || n.Supports <= g.ActiveVersion })
 	})
 }
 
-// copyText says what a node gets.
 func copyText(c *engine.ClusterCopy) string {
 	text := fmt.Sprintf("receiving %s from %s: %s", c.What, c.From, rounded(uint64(c.SentBytes)))
 	if c.Bytes > 0 {
@@ -311,7 +307,6 @@ func copyText(c *engine.ClusterCopy) string {
 	return text
 }
 
-// comparedText says whether all replicas hold the same.
 func comparedText(c *engine.ReplicasCompared) string {
 	switch {
 	case c == nil:
@@ -348,7 +343,7 @@ func (c *clusterRateCmd) Run(a *app) error {
 	return c.setSize(a, engine.ClusterCopyRate, c.Size, "Each node sends snapshots and history at up to "+c.Size.String()+" per second.")
 }
 
-// setSize changes a size that holds for the whole cluster.
+// setSize changes a cluster-wide size setting.
 func (c *opsConnection) setSize(a *app, what string, size byteSize, done string) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()

@@ -21,7 +21,7 @@ import (
 	"time"
 )
 
-// clusterCertsCmd makes what nodes prove their names with, for who has no authority of his own.
+// clusterCertsCmd issues node certificates for operators without their own CA.
 type clusterCertsCmd struct {
 	Dir     string        `arg:"" help:"Output directory. An existing CA in it is reused."`
 	Nodes   []string      `arg:"" help:"Node names."`
@@ -31,13 +31,13 @@ type clusterCertsCmd struct {
 
 const (
 	authorityName = "ca"
-	// authorityLife is that of the authority: all nodes need another one at its end.
+	// authorityLife is the CA's validity. Every node needs a new certificate when it expires.
 	authorityLife = 10 * 365 * 24 * time.Hour
-	// clockSlack lets a node whose clock is behind accept a certificate that was just made.
+	// clockSlack backdates certificates to tolerate clock skew.
 	clockSlack = time.Hour
 )
 
-// authority signs. Its name is the id of the cluster.
+// authority is a CA whose common name is the cluster ID.
 type authority struct {
 	cert *x509.Certificate
 	key  crypto.Signer
@@ -74,7 +74,7 @@ func (c *clusterCertsCmd) Run(a *app) error {
 
 func (c *clusterCertsCmd) path(name, suffix string) string { return filepath.Join(c.Dir, name+suffix) }
 
-// authority reads the one of the folder, or makes it.
+// authority loads or creates the CA in c.Dir.
 func (c *clusterCertsCmd) authority() (*authority, error) {
 	pair, err := tls.LoadX509KeyPair(c.path(authorityName, ".crt"), c.path(authorityName, ".key"))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -97,7 +97,7 @@ func (c *clusterCertsCmd) authority() (*authority, error) {
 	return &authority{pair.Leaf, key}, nil
 }
 
-// issue makes a key and a certificate in the files of a name. Without an authority it signs itself.
+// issue writes a new key and certificate, self-signed if by is nil.
 func (c *clusterCertsCmd) issue(name string, life time.Duration, by *authority, cert *x509.Certificate) (*authority, error) {
 	if name != authorityName && strings.ContainsAny(name, "/\\ ") || by != nil && name == authorityName {
 		return nil, usage(fmt.Errorf("%q is not a valid node name", name))
@@ -121,7 +121,7 @@ func (c *clusterCertsCmd) issue(name string, life time.Duration, by *authority, 
 	if err != nil {
 		return nil, err
 	}
-	// The key first: a node that reads between the two finds a pair that does not fit, and keeps the last one.
+	// Write the key first. A node that reloads in between sees a mismatch and keeps its old pair.
 	for _, f := range []struct {
 		suffix, kind string
 		bytes        []byte

@@ -21,7 +21,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// clusterDemoCmd is `make cluster`.
+// clusterDemoCmd implements `make cluster`.
 type clusterDemoCmd struct {
 	Data   string        `help:"Directory for the nodes' data." default:"./data/cluster" placeholder:"DIR"`
 	Port   int           `help:"First of three API ports. Ops ports start 10 higher, and cluster ports 20 higher." default:"8101"`
@@ -32,25 +32,24 @@ type clusterDemoCmd struct {
 const (
 	demoNodes    = 3
 	demoShoppers = 4
-	demoPause    = 5 * time.Millisecond // of a shopper between two redemptions
+	demoPause    = 5 * time.Millisecond // between a shopper's redemptions
 	demoReport   = time.Second
-	demoStart    = time.Minute // for all nodes to serve
+	demoStart    = time.Minute // startup timeout
 	demoEnd      = 20 * time.Second
-	// sharedCode is redeemed again and again by the demo, and yourCode by whoever runs it, so that each can be counted.
+	// The demo redeems sharedCode and the user yourCode, so each can be counted.
 	sharedCode = "CLUSTER-DEMO"
 	yourCode   = "CLUSTER-DEMO-YOURS"
 )
 
-// demoNode is one server, which is started again when it ends.
+// demoNode is a server process that is restarted when it exits.
 type demoNode struct {
 	name     string
 	api, ops string
 	cmd      *exec.Cmd
 	ended    chan error
-	began    time.Time // or when it ended, while cmd is nil
+	began    time.Time // exit time while cmd is nil
 }
 
-// clusterDemo is what runs.
 type clusterDemo struct {
 	*clusterDemoCmd
 	a     *app
@@ -61,14 +60,14 @@ type clusterDemo struct {
 	done    int
 	failed  int
 	slowest time.Duration // since the last report
-	why     error         // of the newest failure
+	why     error         // latest failure
 }
 
 func (c *clusterDemoCmd) address(from, i int) string {
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(c.Port+from+i))
 }
 
-// Run starts three nodes, redeems through them until Ctrl-C, and says what it sees.
+// Run starts three nodes and reports on a redemption load until Ctrl-C.
 func (c *clusterDemoCmd) Run(a *app) (err error) {
 	d := &clusterDemo{clusterDemoCmd: c, a: a}
 	for i := range demoNodes {
@@ -102,7 +101,7 @@ func (c *clusterDemoCmd) Run(a *app) (err error) {
 	return d.audit(cl, before)
 }
 
-// start begins a node, in a process group of its own: Ctrl-C is for the demo, which stops it.
+// start launches a node in its own process group, so only the demo receives Ctrl-C.
 func (d *clusterDemo) start(i int) error {
 	n := d.nodes[i]
 	dir := filepath.Join(d.Data, n.name)
@@ -113,7 +112,7 @@ func (d *clusterDemo) start(i int) error {
 	if err != nil {
 		return err
 	}
-	defer log.Close() // the process has its own
+	defer log.Close() // the child has its own descriptor
 	program, err := os.Executable()
 	if err != nil {
 		return err
@@ -133,7 +132,7 @@ func (d *clusterDemo) start(i int) error {
 	return nil
 }
 
-// connect waits for the first node and its key.
+// connect waits until all nodes are ready and the first has written its key.
 func (d *clusterDemo) connect() (*client.Client, credentials, error) {
 	ctx, cancel := context.WithTimeout(d.a.ctx, demoStart)
 	defer cancel()
@@ -179,7 +178,7 @@ func (d *clusterDemo) allReady(ctx context.Context) bool {
 	return true
 }
 
-// status asks whoever answers.
+// status queries the first node that responds.
 func (d *clusterDemo) status(ctx context.Context) (s engine.ClusterStatus, err error) {
 	for _, n := range d.nodes {
 		if n.cmd == nil {
@@ -195,10 +194,9 @@ func (d *clusterDemo) status(ctx context.Context) (s engine.ClusterStatus, err e
 	return s, err
 }
 
-// uses of both codes.
 type uses struct{ demo, yours int64 }
 
-// explain makes the codes, and says what to try. It returns how often they were used before.
+// explain creates the codes, prints instructions and returns the initial usage counts.
 func (d *clusterDemo) explain(cl *client.Client, key credentials) (before uses, err error) {
 	v := new(wire.VoucherCreate)
 	if err := json.Unmarshal([]byte(`{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`), v); err != nil {
@@ -230,9 +228,8 @@ func (d *clusterDemo) explain(cl *client.Client, key credentials) (before uses, 
 	return before, nil
 }
 
-// say writes a line, or several.
 func (d *clusterDemo) say(format string, args ...any) {
-	_, _ = fmt.Fprintf(d.a.out, format+"\n", args...) // nobody left to tell
+	_, _ = fmt.Fprintf(d.a.out, format+"\n", args...) // best effort
 }
 
 func usedByAll(ctx context.Context, cl *client.Client) (all uses, err error) {
@@ -249,11 +246,11 @@ func used(ctx context.Context, cl *client.Client, code string) (int64, error) {
 	return v.Redemption.RedeemedQuantity, nil
 }
 
-// shop redeems until ctx ends, each time under a key of its own.
+// shop redeems with fresh idempotency keys until ctx is done.
 func (d *clusterDemo) shop(ctx context.Context, cl *client.Client) {
 	for ctx.Err() == nil {
 		began := time.Now()
-		// Not ctx: what has begun is brought to its end, so that the count is right.
+		// Ignore cancellation so that every redemption is counted.
 		_, err := cl.Redeem(context.Background(), &wire.RedeemRequest{Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: sharedCode}}})
 		took := time.Since(began)
 		d.mu.Lock()
@@ -271,7 +268,7 @@ func (d *clusterDemo) shop(ctx context.Context, cl *client.Client) {
 	}
 }
 
-// watch reports until ctx ends, and starts nodes that have ended again.
+// watch prints progress and restarts exited nodes until ctx is done.
 func (d *clusterDemo) watch(ctx context.Context) {
 	tick := time.NewTicker(demoReport)
 	defer tick.Stop()
@@ -301,7 +298,6 @@ func (d *clusterDemo) watch(ctx context.Context) {
 	}
 }
 
-// tend looks after one node.
 func (d *clusterDemo) tend(i int, n *demoNode) {
 	if n.cmd == nil {
 		if time.Since(n.began) < d.Rest {
@@ -323,7 +319,7 @@ func (d *clusterDemo) tend(i int, n *demoNode) {
 	}
 }
 
-// audit compares what was answered with what the code says.
+// audit compares acknowledged redemptions with the code's counter.
 func (d *clusterDemo) audit(cl *client.Client, before uses) error {
 	ctx, cancel := context.WithTimeout(context.Background(), demoEnd)
 	defer cancel()
@@ -339,7 +335,6 @@ func (d *clusterDemo) audit(cl *client.Client, before uses) error {
 	return nil
 }
 
-// stop ends the nodes, all at once.
 func (d *clusterDemo) stop() error {
 	var errs []error
 	for _, n := range d.nodes {

@@ -9,9 +9,8 @@ type completionCmd struct {
 	Shell string `arg:"" help:"bash, zsh or fish." enum:"bash,zsh,fish"`
 }
 
-// Run prints what makes the shell ask scrip itself, through the variable
-// COMP_LINE, so that the script never goes out of date. Install it with, for
-// bash: scrip completion bash >> ~/.bashrc
+// Run prints a script that delegates to scrip through COMP_LINE, so it never goes stale. For bash:
+// scrip completion bash >> ~/.bashrc
 func (c *completionCmd) Run(a *app) error {
 	var script string
 	switch c.Shell {

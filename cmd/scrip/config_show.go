@@ -10,8 +10,7 @@ type configCmd struct {
 	Show configShowCmd `cmd:"" help:"Print the settings that serve would use."`
 }
 
-// configShowCmd takes the flags of serve, so that what it prints is what serve
-// would do when called the same way.
+// configShowCmd takes serve's flags, so it resolves the same settings.
 type configShowCmd struct {
 	serverSettings
 	Effective bool `help:"Include defaults, and show the source of each value."`
@@ -55,7 +54,7 @@ func effective(ctx *kong.Context, files *fileResolver, all bool) []setting {
 	return settings
 }
 
-// origin says where a flag's value came from, in the order of precedence (K2).
+// origin returns the source of a flag's value, by precedence (K2).
 func origin(ctx *kong.Context, files *fileResolver, flag *kong.Flag) string {
 	for _, p := range ctx.Path {
 		if p.Flag == flag && !p.Resolved {
@@ -71,7 +70,7 @@ func origin(ctx *kong.Context, files *fileResolver, flag *kong.Flag) string {
 	return "default"
 }
 
-// onCommandLine reports whether a flag was written out.
+// onCommandLine reports whether a flag was passed explicitly.
 func onCommandLine(ctx *kong.Context, name string) bool {
 	for _, p := range ctx.Path {
 		if p.Flag != nil && p.Flag.Name == name && !p.Resolved {

@@ -18,9 +18,8 @@ import (
 // configBytesMax bounds the configuration file: two dozen lines and comments.
 const configBytesMax = 1 << 20
 
-// fileResolver gives kong the settings of the configuration file. kong asks it
-// after the command line and lets it win over the environment, so it holds back
-// where a variable is set (K2).
+// fileResolver supplies configuration file values to kong. kong ranks resolvers above the
+// environment, so it yields when a variable is set (K2).
 type fileResolver struct {
 	model  *kong.Application
 	path   string
@@ -44,8 +43,8 @@ func (r *fileResolver) Resolve(_ *kong.Context, _ *kong.Path, flag *kong.Flag) (
 	return v.text, nil
 }
 
-// isSetting: what has a variable may stand in the file. The rest belongs to one
-// call, such as an amount.
+// isSetting reports whether flag is allowed in the file. Per-call flags have no environment
+// variable.
 func isSetting(flag *kong.Flag) bool { return len(flag.Envs) > 0 && flag.Name != "config" }
 
 // variable returns the name of the flag's variable if that is set.
@@ -58,7 +57,7 @@ func variable(flag *kong.Flag) string {
 	return ""
 }
 
-// load reads the file: one mapping from names of settings to single values.
+// load parses the file, a flat mapping of setting names to scalars.
 func (r *fileResolver) load(path string) error {
 	text, err := readBounded(path, configBytesMax)
 	if err != nil {
@@ -78,7 +77,7 @@ func (r *fileResolver) load(path string) error {
 	return nil
 }
 
-// quotedAnchor is where the reader of YAML repeats a value, which may be a password.
+// quotedAnchor matches YAML errors that echo a value, which may be a password.
 var quotedAnchor = regexp.MustCompile(`(unknown )?anchor '.*'.*`)
 
 // document returns the one document of the file, or nil if it is empty.
@@ -127,7 +126,7 @@ func (r *fileResolver) read(m *yaml.Node) (errs []error) {
 	return errs
 }
 
-// settings are the names that may stand in the file, of all verbs.
+// settings returns the setting names of all commands.
 func (r *fileResolver) settings() (names []string) {
 	var walk func(n *kong.Node)
 	walk = func(n *kong.Node) {

@@ -9,14 +9,13 @@ import (
 	"github.com/scrip-engine/scrip/client"
 )
 
-// The addresses of a server that was started without any setting.
 const (
 	defaultURL    = "http://127.0.0.1:8080"
 	defaultOpsURL = "http://127.0.0.1:8081"
 )
 
-// client returns a client for the server and the key that were given, else for
-// those of the data directory. The caller closes it.
+// client connects with explicit settings, falling back to the data directory's. The caller closes
+// it.
 func (c *connection) client(a *app) (*client.Client, error) {
 	given, err := c.credentials(a)
 	if err != nil {
@@ -25,7 +24,6 @@ func (c *connection) client(a *app) (*client.Client, error) {
 	return c.clientOf(a, given)
 }
 
-// credentials are the server and the key that client asks with.
 func (c *connection) credentials(a *app) (credentials, error) {
 	token, err := c.AppToken.reveal("app-token")
 	if err != nil {
@@ -50,8 +48,8 @@ func (c *connection) clientOf(a *app, given credentials) (*client.Client, error)
 	return cl, usage(err)
 }
 
-// retryFor tries for so long at most. Whoever has written the time waits for a server that is started again, and so long
-// it is tried; else a server that is away is said after a few tries.
+// retryFor returns a time-limited retry policy. An explicit timeout is used in full, to outlast a
+// restart; otherwise it gives up after a few attempts.
 func retryFor(most time.Duration, written bool) client.Retry {
 	retry := client.DefaultRetry()
 	if retry.Total = most; written {
@@ -60,8 +58,8 @@ func retryFor(most time.Duration, written bool) client.Retry {
 	return retry
 }
 
-// complete fills in what was not given from the data directory. Its key goes to
-// its own server only (K5).
+// complete fills in missing values from the data directory, whose key is sent only to its own
+// server (K5).
 func (c *connection) complete(given credentials) (credentials, error) {
 	local, ok, err := readCredentials(c.Data)
 	if err != nil && (given.AppID == "" || !errors.Is(err, errBrokenCredentials)) {
@@ -87,8 +85,7 @@ func (c *connection) complete(given credentials) (credentials, error) {
 	return given, nil
 }
 
-// isFor reports credentials of the server at an address. Of several addresses, which are nodes of
-// one cluster, one has to be its.
+// isFor reports whether c's server is among the comma-separated urls.
 func (c *credentials) isFor(urls string) bool {
 	if c.URL == "" {
 		return true
@@ -101,7 +98,7 @@ func (c *credentials) isFor(urls string) bool {
 	return false
 }
 
-// warnOfToken: every user of the machine can read other people's command lines.
+// warnOfToken warns about secrets on the command line, which other local users can read.
 func warnOfToken(a *app, token secret, flag string) {
 	if token != "" && !token.isFile() && a.parsed != nil && onCommandLine(a.parsed, flag) {
 		a.say("scrip: warning: the secret on the command line can be seen by others; use --%s=@FILE or SCRIP_%s", flag, strings.ToUpper(strings.ReplaceAll(flag, "-", "_")))

@@ -18,11 +18,10 @@ import (
 // credentialsFile is in the data directory, readable by its owner alone.
 const credentialsFile = "credentials.json"
 
-// newSuffix follows the name of a file that is being written.
+// newSuffix marks temporary files.
 const newSuffix = ".new-"
 
-// credentials are how to reach the server of a data directory. The key is the
-// first one; the addresses are those of the last start.
+// credentials holds a data directory's first API key and its server's latest addresses.
 type credentials struct {
 	AppID    string `json:"app_id"`
 	AppToken string `json:"app_token"`
@@ -30,23 +29,23 @@ type credentials struct {
 	OpsURL   string `json:"ops_url,omitempty"`
 	OpsToken string `json:"ops_token,omitempty"` // see serverSettings.OpsToken
 
-	ended bool // it opens the directory no longer
+	ended bool // the key is no longer valid
 }
 
-// chosenCharsMin is the least length of a token that somebody chose for a new directory. Containers of earlier releases begin with
-// tokens of 16 to engine.TokenCharsMin characters, of which serve warns.
+// chosenCharsMin is the minimum length of a user-supplied first token. Containers from earlier
+// releases use tokens shorter than engine.TokenCharsMin, which only cause a warning.
 const chosenCharsMin = 16
 
-// isShort reports a token that can be guessed.
+// isShort reports whether the token is short enough to guess.
 func (c *credentials) isShort() bool {
 	return c.AppToken != "" && len(c.AppToken) < engine.TokenCharsMin
 }
 
-// errBrokenCredentials: what lies there is empty or was cut, and holds no key.
+// errBrokenCredentials indicates an empty or truncated file.
 var errBrokenCredentials = errors.New("it cannot be read: create a new key with scrip keys create --offline --role ADMIN")
 
-// readCredentials returns those of a data directory; ok is false if there are
-// none, and if the file is broken, which err says then.
+// readCredentials loads dir's credentials. ok is false if the file is missing or corrupt; only the
+// latter is an error.
 func readCredentials(dir string) (c credentials, ok bool, err error) {
 	path := filepath.Join(dir, credentialsFile)
 	text, err := readBounded(path, secretBytesMax)
@@ -62,8 +61,7 @@ func readCredentials(dir string) (c credentials, ok bool, err error) {
 	return c, true, nil
 }
 
-// usableCredentials are readCredentials for who goes on without them: a broken file is as
-// good as none.
+// usableCredentials is like readCredentials but treats a corrupt file as missing.
 func usableCredentials(dir string) (c credentials, ok bool, err error) {
 	c, ok, err = readCredentials(dir)
 	if errors.Is(err, errBrokenCredentials) {
@@ -72,10 +70,9 @@ func usableCredentials(dir string) (c credentials, ok bool, err error) {
 	return c, ok, err
 }
 
-// firstCredentials returns the first key for a data directory. They are on the
-// disk before the directory knows them: written afterwards, a crash in between
-// would lose the token for ever, since only its hash is kept. In a directory that
-// is in use and has none they are not made up.
+// firstCredentials loads or creates the first key. It is persisted before the engine sees it: only
+// a hash is stored there, so a crash would otherwise lose the token. No key is generated for a
+// directory with data.
 func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) (credentials, error) {
 	token, err := s.AppToken.reveal("app-token")
 	if err != nil {
@@ -83,7 +80,7 @@ func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) 
 	}
 	given := credentials{AppID: s.AppID, AppToken: token}
 	kept, ok, err := readCredentials(s.Data)
-	place := placeNew(os.Link) // fails if another process was quicker
+	place := placeNew(os.Link) // fails if another process won the race
 	if errors.Is(err, errBrokenCredentials) {
 		log.Warn("ignoring the corrupt credentials file", "error", err)
 		place, err = os.Rename, nil
@@ -113,7 +110,7 @@ func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) 
 	}
 	switch {
 	case given.AppID != "":
-	case len(s.Join) > 0: // the cluster has its keys; one that begins here draws its first
+	case len(s.Join) > 0: // the cluster supplies or generates the key
 		if given.OpsToken == "" {
 			return given, nil
 		}
@@ -131,8 +128,7 @@ func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) 
 	return given, err
 }
 
-// isFresh reports whether there is no data directory yet, or one without data. Credentials
-// that are there are broken, or what a crash left of writing them.
+// isFresh reports whether dir is missing or has no data. Credentials files do not count.
 func isFresh(dir string) (bool, error) {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -149,15 +145,14 @@ func isFresh(dir string) (bool, error) {
 	return true, nil
 }
 
-// placeNew gives a file its name, which nobody else may have. link is os.Link.
+// placeNew returns a rename that fails if the target exists. link is os.Link outside tests.
 func placeNew(link func(from, to string) error) func(from, to string) error {
 	return func(from, to string) error {
 		err := link(from, to)
 		if err == nil || errors.Is(err, fs.ErrExist) {
 			return err
 		}
-		// Shared folders and many volumes have no hard links. Two first starts at the
-		// same instant are told apart by the lock of the directory then.
+		// Many volumes lack hard links. The directory lock then resolves concurrent first starts.
 		switch _, there := os.Lstat(to); {
 		case there == nil:
 			return fs.ErrExist
@@ -168,8 +163,7 @@ func placeNew(link func(from, to string) error) func(from, to string) error {
 	}
 }
 
-// saveCredentials writes the file whole, or leaves it as it was; place is
-// os.Rename or placeNew's.
+// saveCredentials writes the file atomically. place is os.Rename or the result of placeNew.
 func saveCredentials(dir string, c credentials, place func(from, to string) error) error {
 	text, err := json.MarshalIndent(c, "", "  ")
 	if err != nil {
@@ -187,8 +181,8 @@ func saveCredentials(dir string, c credentials, place func(from, to string) erro
 	return nil
 }
 
-// placeFile makes a private file durable under its name before it returns. What is no file, such as /dev/null or a pipe, is written
-// to: a new file in its place would harm the whole machine.
+// placeFile writes a private file atomically and durably. Special files such as /dev/null or pipes
+// are written in place and never replaced.
 func placeFile(path string, text []byte, place func(from, to string) error) error {
 	if there, err := os.Stat(path); err == nil && !there.Mode().IsRegular() {
 		to, err := os.OpenFile(path, os.O_WRONLY, 0)

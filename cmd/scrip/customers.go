@@ -10,7 +10,7 @@ type customersImportCmd struct {
 	File string `arg:"" help:"CSV or .xlsx file with a header row; each row has a source_id, email, phone or name."`
 }
 
-// Run uploads the file and follows the job. The same file again changes nothing.
+// Run uploads the file and waits for the job. It is idempotent.
 func (c *customersImportCmd) Run(a *app) error {
 	return c.run(a, "customers", "scrip customers import", c.File)
 }

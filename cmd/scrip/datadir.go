@@ -13,14 +13,14 @@ import (
 	"syscall"
 )
 
-// dataNames are what a start makes in a data directory, whichever of them comes first.
+// dataNames lists the entries that identify a data directory.
 var dataNames = []string{"replica", "cluster.secret", "recovery.json", "restored.json", "history", "views", "refusals", "reserve", "spool", "exports", "erasures"}
 
-// foreignShown is how many names of other files an error has.
+// foreignShown limits the file names listed in an error.
 const foreignShown = 3
 
-// refuseForeign refuses to make a data directory among somebody else's files: a slip in
-// --data would mix them, and whoever removes one removes both.
+// refuseForeign rejects a directory of unrelated files, so that a typo in --data cannot mix Scrip's
+// data with them.
 func refuseForeign(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -32,7 +32,7 @@ func refuseForeign(dir string) error {
 	var foreign []string
 	for _, e := range entries {
 		if slices.Contains(dataNames, e.Name()) {
-			return nil // it is one already
+			return nil // already a data directory
 		}
 		if !besideData(dir, e) {
 			foreign = append(foreign, e.Name())
@@ -48,7 +48,8 @@ func refuseForeign(dir string) error {
 	return fmt.Errorf("%s is not a Scrip data directory and contains %q%s: point --data at a dedicated directory", dir, foreign, more)
 }
 
-// hasData reports whether a directory is one of Scrip's, or cannot be looked at, which its opening explains.
+// hasData reports whether dir is a data directory. It returns true if dir is unreadable, leaving
+// the error to Open.
 func hasData(dir string) bool {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -57,8 +58,8 @@ func hasData(dir string) bool {
 	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return slices.Contains(dataNames, e.Name()) })
 }
 
-// besideData reports what may be in a new data directory: the credentials, a configuration or
-// log of Scrip, and what a file system or an empty folder of a repository comes with.
+// besideData reports whether e is allowed in a new data directory: credentials, Scrip's
+// configuration or logs, lost+found or an empty dotfile.
 func besideData(dir string, e fs.DirEntry) bool {
 	name := e.Name()
 	if name == "lost+found" || name == credentialsFile || strings.HasPrefix(name, credentialsFile+newSuffix) || strings.HasPrefix(name, "scrip.") {
@@ -71,7 +72,7 @@ func besideData(dir string, e fs.DirEntry) bool {
 	return err == nil && info.Mode().IsRegular() && info.Size() == 0
 }
 
-// withAccess adds to an error what to do where this process may not use its data directory.
+// withAccess adds advice to permission and read-only errors on dir.
 func withAccess(err error, dir string) error {
 	var at *fs.PathError
 	if !errors.As(err, &at) || !strings.HasPrefix(at.Path, dir) && !strings.HasPrefix(dir, at.Path) {
@@ -90,5 +91,5 @@ func ownName() string {
 	if u, err := user.Current(); err == nil {
 		return u.Username
 	}
-	return strconv.Itoa(os.Geteuid()) // it has no name here, as in many containers
+	return strconv.Itoa(os.Geteuid()) // containers often have no user name
 }

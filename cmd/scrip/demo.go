@@ -14,8 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The example campaign of examples/, which no floor may import; the copies are
-// kept current by go generate.
+// Layering rules forbid importing examples/, so go generate copies the files here.
 //
 //go:generate cp ../../examples/summer-sale/campaign.json ../../examples/summer-sale/codes.csv demo/
 
@@ -26,21 +25,19 @@ var demoCampaign []byte
 var demoCodes []byte
 
 const (
-	// demoWait bounds the loading: two hundred codes take some milliseconds.
+	// demoWait is the load timeout; 200 codes take milliseconds.
 	demoWait = 10 * time.Second
-	// demoPoll is how often the loading looks at its job.
 	demoPoll = 5 * time.Millisecond
-	// demoAmount of the example order, in minor units.
-	demoAmount = 12900
-	// demoCustomer is the source id of who redeems in the example.
+	// demoAmount is the example order's total in minor units.
+	demoAmount   = 12900
 	demoCustomer = "ann@example.com"
 )
 
-// demoCode is what a demo suggests to redeem.
+// demoCode is the code that the demo suggests redeeming.
 type demoCode struct{ code string }
 
-// loadDemo loads the example campaign into a project that has no campaign. A load that a crash
-// interrupted is finished: the campaign and the import carry keys, and the job goes on by itself.
+// loadDemo loads the example campaign into an empty project. Idempotency keys let it resume after a
+// crash.
 func loadDemo(ctx context.Context, e *engine.Engine) error {
 	ctx, cancel := context.WithTimeout(ctx, demoWait)
 	defer cancel()
@@ -92,8 +89,7 @@ func importDemo(ctx context.Context, e *engine.Engine, campaign *wire.CampaignCr
 	}
 }
 
-// pickDemoCode returns the first code of the file that would be redeemed, so that
-// the suggestion works at every start. It is nil where there is none.
+// pickDemoCode returns the first example code that is still redeemable, or nil.
 func pickDemoCode(ctx context.Context, e *engine.Engine) (*demoCode, error) {
 	codes, err := exampleCodes()
 	if err != nil {
@@ -109,7 +105,7 @@ func pickDemoCode(ctx context.Context, e *engine.Engine) (*demoCode, error) {
 			return d, nil
 		}
 		if answer.Redeemables[0].Result.Error.Key == wire.KeyNotFound {
-			return nil, nil // somebody else's data
+			return nil, nil // not demo data
 		}
 	}
 	return nil, nil // all are used up, or the campaign is disabled

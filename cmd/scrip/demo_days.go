@@ -11,10 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// demoPerson is a customer, and what she has of the shop.
+// demoPerson is a simulated customer and their codes.
 type demoPerson struct {
 	wire.Customer
-	first string // the code with which she was welcomed
+	first string // welcome code
 	card  string // a gift card
 	club  string // a loyalty card
 }
@@ -25,27 +25,27 @@ type demoGoods struct {
 }
 
 const (
-	// demoOrders are those of an average day.
+	// demoOrders is the daily average.
 	demoOrders = 15
-	// demoReward is how many points the reward of the club costs.
+	// demoReward is the reward's price in points.
 	demoReward = 500
-	// demoOpens and demoCloses are the hours between which people order, in UTC.
+	// Opening hours, in UTC.
 	demoOpens, demoCloses = 6, 22
 )
 
-// demoWeek is how busy the days are, from Sunday on.
+// demoWeek is the relative traffic per weekday, starting on Sunday.
 var demoWeek = [7]float64{0.6, 0.9, 0.8, 0.9, 1, 1.3, 1.7}
 
-// plan puts the orders and what staff does into the days.
+// plan schedules orders and staff actions.
 func (s *demoShop) plan() {
 	opened := s.now.AddDate(0, 0, -demoDays).Truncate(24 * time.Hour)
 	for day := range demoDays + 1 {
 		date := opened.AddDate(0, 0, day)
 		busy := demoWeek[date.Weekday()] * (0.7 + 0.6*float64(day)/demoDays)
 		switch day {
-		case 8, 9: // the first days of bell-week, which a letter has announced
+		case 8, 9: // a newsletter announces bell-week
 			busy *= 2
-		case 13: // the shop's pages were away until the evening
+		case 13: // a site outage
 			busy *= 0.3
 		}
 		for range int(math.Round(busy * demoOrders)) {
@@ -65,7 +65,7 @@ func (s *demoShop) plan() {
 	s.at(ago(3, 10), s.goodwill)
 }
 
-// hour is when somebody orders: more often in the evening.
+// hour returns a random time of day, biased toward the evening.
 func (s *demoShop) hour() time.Duration {
 	late := math.Max(s.chance.Float64(), s.chance.Float64())
 	return time.Duration((demoOpens + late*(demoCloses-demoOpens)) * float64(time.Hour)).Truncate(time.Second)
@@ -73,13 +73,14 @@ func (s *demoShop) hour() time.Duration {
 
 func (s *demoShop) likely(share float64) bool { return s.chance.Float64() < share }
 
-// visitor is somebody who was here before, or a new customer.
+// visitor picks a returning customer or creates one.
 func (s *demoShop) visitor(ctx context.Context) (*demoPerson, error) {
 	n := len(s.customers)
 	if n == len(s.People.First)*len(s.People.Last) || n > 0 && s.likely(0.77) {
-		return s.customers[int(float64(n)*s.chance.Float64()*s.chance.Float64())], nil // some come often
+		// skewed toward regulars
+		return s.customers[int(float64(n)*s.chance.Float64()*s.chance.Float64())], nil
 	}
-	// 11 and 16 have no common divisor, so that no name comes twice.
+	// 11 and 16 are coprime, so names are unique.
 	first, last := s.People.First[n%len(s.People.First)], s.People.Last[n%len(s.People.Last)]
 	p := &demoPerson{Customer: wire.Customer{
 		SourceID: fmt.Sprint("C-", 1001+n), Name: first + " " + last, Email: strings.ToLower(first + "." + last + "@example.com"),
@@ -87,7 +88,7 @@ func (s *demoShop) visitor(ctx context.Context) (*demoPerson, error) {
 		Metadata: wire.Raw(fmt.Sprintf(`{"letters":%t,"surveys":%t}`, n%3 > 0, n%5 == 0)),
 	}}
 	if n < 100 {
-		p.Phone = fmt.Sprintf("+120255501%02d", n) // numbers that belong to nobody
+		p.Phone = fmt.Sprintf("+120255501%02d", n) // fictional numbers
 	}
 	if _, err := s.e.PutCustomer(ctx, s.call, &p.Customer); err != nil {
 		return nil, err
@@ -102,7 +103,7 @@ func (s *demoShop) visitor(ctx context.Context) (*demoPerson, error) {
 	return p, nil
 }
 
-// order is one visit: a cart, a code or none, and what comes of it later.
+// order simulates a checkout and schedules any follow-up.
 func (s *demoShop) order(ctx context.Context) error {
 	p, err := s.visitor(ctx)
 	if err != nil {
@@ -137,7 +138,7 @@ func (s *demoShop) order(ctx context.Context) error {
 	return s.earn(ctx, p, order.SourceID, amount)
 }
 
-// codes is what the customer tries, one after the other: most often one, or nothing.
+// codes returns the redemptions that p attempts, in order.
 func (s *demoShop) codes(p *demoPerson, amount int64) (tries []*wire.RedeemRequest) {
 	try := func(code string) { tries = append(tries, client.ForCode(code, "", nil)) }
 	day := demoDays - int(s.now.Sub(s.clock.Now()).Hours()/24)
@@ -149,7 +150,7 @@ func (s *demoShop) codes(p *demoPerson, amount int64) (tries []*wire.RedeemReque
 		if s.likely(0.9) { // some try it twice
 			p.first = ""
 		}
-	case day >= 8 && day < 17 && s.likely(0.6): // some come too late for it
+	case day >= 8 && day < 17 && s.likely(0.6): // some after it expires
 		try("BELLWEEK")
 	case s.likely(0.25) && len(s.leaflets) > 0:
 		try(s.leaflets[0])
@@ -161,7 +162,7 @@ func (s *demoShop) codes(p *demoPerson, amount int64) (tries []*wire.RedeemReque
 	case s.likely(0.06):
 		try("EARLYBIRD-2025")
 	case s.likely(0.06):
-		try("SPRING20") // which the shop never had
+		try("SPRING20") // does not exist
 	}
 	if amount >= 15000 {
 		tries = append(tries, &wire.RedeemRequest{Redeemables: []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: s.tier}}})
@@ -169,7 +170,7 @@ func (s *demoShop) codes(p *demoPerson, amount int64) (tries []*wire.RedeemReque
 	return tries
 }
 
-// after is what happens to some orders later: they are cancelled, or a part comes back.
+// after randomly schedules a cancellation or partial return.
 func (s *demoShop) after(p *demoPerson, order *wire.Order, r *wire.Redemption) {
 	later := s.clock.Now().Add(time.Duration(2+s.chance.IntN(60)) * time.Hour)
 	switch id := r.ID; {
@@ -187,7 +188,7 @@ func (s *demoShop) after(p *demoPerson, order *wire.Order, r *wire.Redemption) {
 	}
 }
 
-// earn gives members of the club their points, and makes members of others.
+// earn awards loyalty points, enrolling some non-members first.
 func (s *demoShop) earn(ctx context.Context, p *demoPerson, order string, amount int64) error {
 	if p.club == "" {
 		if !s.likely(0.35) {
@@ -208,7 +209,6 @@ func (s *demoShop) earn(ctx context.Context, p *demoPerson, order string, amount
 	return s.e.Redeem(ctx, s.call, spend, new(wire.RedeemResponse))
 }
 
-// sellCard sells a gift card to a customer.
 func (s *demoShop) sellCard(ctx context.Context) error {
 	buyer, err := s.visitor(ctx)
 	if err != nil {
@@ -220,11 +220,11 @@ func (s *demoShop) sellCard(ctx context.Context) error {
 		return err
 	}
 	_, err = s.e.Publish(ctx, s.call, &wire.PublicationCreate{Customer: &wire.Customer{SourceID: buyer.SourceID}, Voucher: &wire.PublishedVoucher{Code: card.Code}, Channel: "shop"})
-	buyer.card = card.Code // a card that was handed out is for who got it
+	buyer.card = card.Code // an assigned card belongs to its holder
 	return err
 }
 
-// goodwill is what support puts on a card.
+// goodwill simulates a support credit.
 func (s *demoShop) goodwill(ctx context.Context) error {
 	for _, p := range s.customers {
 		if p.card != "" {

@@ -17,29 +17,27 @@ import (
 	"github.com/scrip-engine/scrip/internal/clock"
 )
 
-// A new directory of a demo begins with three weeks of a shop. An engine whose clock begins
-// three weeks ago lives through them in memory, so that everything is as true as if it had
-// happened: dates, limits, ledgers, counters. What it leaves is copied into demoFolder, whole or
-// not at all, and moves into the data directory from there. A start after a crash finishes that.
+// A demo starts with three weeks of history, simulated by an in-memory engine on a fake clock so
+// that dates, limits, ledgers and counters are consistent. The result is copied atomically to
+// demoFolder, then moved into the data directory. The next start completes an interrupted move.
 
 const (
-	// demoFolder is in the data directory while the demo moves in.
+	// demoFolder is the staging directory inside the data directory.
 	demoFolder = ".scrip-demo"
-	// demoCopying begins the names of copies that are not finished.
+	// demoCopying is the prefix of incomplete copies.
 	demoCopying = demoFolder + newSuffix
-	// demoDays is how long the shop has been open.
-	demoDays = 21
-	// demoBeat is how long an engine in memory, which has nobody to wait for, takes to lead.
+	demoDays    = 21
+	// demoBeat is the in-memory engine's election timeout.
 	demoBeat = 20 * time.Millisecond
 )
 
-// makeDemo fills a data directory that has nothing, and leaves every other one as it is.
+// makeDemo seeds the data directory if it is empty.
 func makeDemo(ctx context.Context, s *serverSettings, log *slog.Logger) error {
 	if err := placeDemo(s.Data); err != nil {
 		return err
 	}
 	if fresh, err := isFresh(s.Data); err != nil || !fresh || s.ClusterAddr != "" {
-		return err // the nodes of a cluster begin together, with the example campaign
+		return err // a cluster gets only the example campaign
 	}
 	key, err := firstCredentials(ctx, s, log)
 	if err != nil {
@@ -65,9 +63,9 @@ func makeDemo(ctx context.Context, s *serverSettings, log *slog.Logger) error {
 	return placeDemo(s.Data)
 }
 
-// copyDemo writes the files into demoFolder, which is there once they are all on the disk.
+// copyDemo durably copies the files and then renames the copy to demoFolder.
 func copyDemo(files vfs.FS, from, dir string) error {
-	part, err := os.MkdirTemp(dir, demoCopying+"*") // for its owner alone
+	part, err := os.MkdirTemp(dir, demoCopying+"*") // 0700
 	if err != nil {
 		return err
 	}
@@ -84,7 +82,7 @@ func copyDemo(files vfs.FS, from, dir string) error {
 	return syncDir(dir)
 }
 
-// keepToOwner takes from everybody else what may be done with a folder and its files.
+// keepToOwner recursively removes group and other permissions.
 func keepToOwner(dir string) error {
 	return filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -97,8 +95,7 @@ func keepToOwner(dir string) error {
 	})
 }
 
-// placeDemo moves what lies in demoFolder into the data directory, and removes what a crash left
-// of a copy. Each start of a server begins with it.
+// placeDemo moves staged files into dir and removes incomplete copies. It runs at every start.
 func placeDemo(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -123,7 +120,7 @@ func placeDemo(dir string) error {
 		return err
 	}
 	for _, e := range made {
-		// Two first starts at the same instant: the one that comes second has lost.
+		// Lost a race with a concurrent first start.
 		if _, err := os.Lstat(filepath.Join(dir, e.Name())); err == nil {
 			return errors.Join(fmt.Errorf("%s already has data: restart the server", dir), os.RemoveAll(from))
 		}

@@ -13,8 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// openShelves makes the products, each with an article whose number is its barcode, and their
-// collections. It returns the name and the id of each collection, as JSON has them.
+// openShelves creates the products, their barcode SKUs and collections. It returns JSON-quoted
+// collection name/ID pairs.
 func (s *demoShop) openShelves(ctx context.Context) (ids []string, err error) {
 	groups := map[string][]wire.CollectionItem{}
 	for _, body := range s.Products {
@@ -45,8 +45,8 @@ func (s *demoShop) openShelves(ctx context.Context) (ids []string, err error) {
 	return ids, nil
 }
 
-// planShelves adds the sales of the campaigns for some products. Both need somebody: winter-wear
-// spends its budget too quickly, and safe-start was sent to customers who have ordered before.
+// planShelves schedules sales for two campaigns that need attention: winter-wear spends its budget
+// too fast, and safe-start was sent to returning customers.
 func (s *demoShop) planShelves() {
 	const day = 24 * time.Hour
 	n := 0
@@ -64,7 +64,7 @@ func (s *demoShop) planShelves() {
 	}
 }
 
-// sell is a sale of one product at the counter, if the code is taken for it.
+// sell simulates a single-item sale, ignoring declines.
 func (s *demoShop) sell(ctx context.Context, code, customer, product string, sale int) error {
 	goods := s.goods[slices.IndexFunc(s.goods, func(g demoGoods) bool { return g.id == product })]
 	order := &wire.Order{SourceID: fmt.Sprint("T-", 5000+sale), Status: "PAID",

@@ -22,15 +22,15 @@ import (
 //go:embed demo/shop.json
 var demoShopText []byte
 
-// demoOffers is what shop.json says: bodies of requests, in which "day 4" is that day from now,
-// and the name of a rule or a collection stands for its id.
+// demoOffers is the schema of shop.json. In its request bodies, "day 4" is relative to today, and
+// rule and collection names are replaced by IDs.
 type demoOffers struct {
 	Name        string                     `json:"name"`
 	Products    []json.RawMessage          `json:"products"`
-	Collections map[string]string          `json:"collections"` // their names, and the group of their products
+	Collections map[string]string          `json:"collections"` // collection name to product group
 	Rules       map[string]json.RawMessage `json:"rules"`
 	Campaigns   []json.RawMessage          `json:"campaigns"`
-	Codes       map[string]string          `json:"codes"` // of campaigns with one for all
+	Codes       map[string]string          `json:"codes"` // campaign name to shared code
 	Earning     json.RawMessage            `json:"earning"`
 	Consents    json.RawMessage            `json:"consents"`
 	People      struct {
@@ -39,36 +39,35 @@ type demoOffers struct {
 	} `json:"people"`
 }
 
-// demoShop lives through its weeks by a clock of its own.
+// demoShop simulates a shop on a fake clock.
 type demoShop struct {
 	demoOffers
 	e      *engine.Engine
 	call   engine.Call
 	clock  *clock.Fake
-	now    time.Time // when it ends
+	now    time.Time // end of the simulation
 	chance *rand.Rand
-	steps  []demoStep // to come, in the order of their time
+	steps  []demoStep // pending, in time order
 
 	goods     []demoGoods
 	customers []*demoPerson
-	leaflets  []string // codes of the example campaign that customers have found
-	tier      string   // of the offer without a code
-	reward    string   // that members of the club get for their points
+	leaflets  []string // example codes available to simulated customers
+	tier      string   // promotion tier ID
+	reward    string   // loyalty reward ID
 	orders    int
 }
 
-// demoStep is something that happens.
 type demoStep struct {
 	at time.Time
 	do func(ctx context.Context) error
 }
 
 func newDemoShop(e *engine.Engine, past *clock.Fake, now time.Time) *demoShop {
-	// The same shop each time: what somebody reads about it is there.
+	// A fixed seed keeps the demo consistent with the documentation.
 	return &demoShop{e: e, call: e.Default(), clock: past, now: now, chance: rand.New(rand.NewPCG(3, 21))}
 }
 
-// at has something happen at an instant, unless that lies after the present.
+// at schedules do, unless when is past the end of the simulation.
 func (s *demoShop) at(when time.Time, do func(ctx context.Context) error) {
 	if !when.Before(s.now.Add(-time.Minute)) {
 		return
@@ -77,12 +76,11 @@ func (s *demoShop) at(when time.Time, do func(ctx context.Context) error) {
 		if step.at.After(t) {
 			return 1
 		}
-		return -1 // behind those of the same instant
+		return -1 // FIFO among equal times
 	})
 	s.steps = slices.Insert(s.steps, i, demoStep{when, do})
 }
 
-// live opens the shop, and lets everything happen in its order.
 func (s *demoShop) live(ctx context.Context) error {
 	if err := s.open(ctx); err != nil {
 		return err
@@ -98,11 +96,11 @@ func (s *demoShop) live(ctx context.Context) error {
 		}
 	}
 	s.clock.Set(s.now)
-	// Somebody buys a card right now: else the start would warn that time stood still since the last order.
+	// Write once at the current time, or startup would warn of a clock gap.
 	if err := s.sellCard(ctx); err != nil {
 		return err
 	}
-	// Orders earn points by themselves from now on; the club's first points were given by hand.
+	// Add earning rules last; simulated points were awarded explicitly.
 	var rules []wire.EarningRuleCreate
 	if err := wire.Decode(s.Earning, &rules); err != nil {
 		return err
@@ -113,10 +111,10 @@ func (s *demoShop) live(ctx context.Context) error {
 
 var demoDate = regexp.MustCompile(`"day (-?\d+)"`)
 
-// open makes everything that is there before the first customer comes.
+// open creates the catalog, rules and campaigns.
 func (s *demoShop) open(ctx context.Context) error {
 	text := demoDate.ReplaceAllStringFunc(string(demoShopText), func(day string) string {
-		n, _ := strconv.Atoi(demoDate.FindStringSubmatch(day)[1]) // the expression takes only numbers
+		n, _ := strconv.Atoi(demoDate.FindStringSubmatch(day)[1]) // the pattern matches only integers
 		return strconv.Quote(s.now.AddDate(0, 0, n).Truncate(24 * time.Hour).Format(time.RFC3339))
 	})
 	if err := json.Unmarshal([]byte(text), &s.demoOffers); err != nil {
@@ -190,7 +188,7 @@ func (s *demoShop) openCampaigns(ctx context.Context, rules *strings.Replacer) e
 	if err != nil {
 		return err
 	}
-	for _, code := range codes[len(codes)/2:] { // the first ones are for who tries the demo
+	for _, code := range codes[len(codes)/2:] { // leave the first half for the user
 		if strings.HasPrefix(code, "SUN-") {
 			s.leaflets = append(s.leaflets, code)
 		}
@@ -198,7 +196,7 @@ func (s *demoShop) openCampaigns(ctx context.Context, rules *strings.Replacer) e
 	return nil
 }
 
-// refused reports an answer that a shop gets every day: the code cannot be used.
+// refused reports whether err is an ordinary decline.
 func refused(err error) bool {
 	var e *wire.Error
 	return errors.As(err, &e) && e.Code < 500 || client.IsNotFound(err)

@@ -39,14 +39,14 @@ func (c *eventsCmd) Run(a *app) error {
 	if c.Follow {
 		err := cl.Follow(a.ctx, client.EventQuery{Cursor: c.Cursor, Beginning: c.All}, a.printEvent)
 		if errors.Is(err, context.Canceled) && a.ctx.Err() != nil {
-			return nil // Ctrl-C is how following ends
+			return nil // Ctrl-C is a normal exit
 		}
 		return err
 	}
 	return c.list(a, cl)
 }
 
-// list prints events as their pages come, so that any number of them fits.
+// list prints events page by page, in constant memory.
 func (c *eventsCmd) list(a *app, cl *client.Client) error {
 	q := client.EventQuery{Cursor: c.Cursor, Limit: 100}
 	if c.Limit > 0 {
@@ -87,7 +87,7 @@ func showEvent(t *table, e *wire.Event, currency string) {
 	t.row(e.CreatedAt, e.Type, eventText(e, currency))
 }
 
-// eventText names what an event is about, with the parts that it has.
+// eventText summarizes an event's non-empty fields.
 func eventText(e *wire.Event, currency string) string {
 	d := &e.Data
 	if d.Currency != "" {

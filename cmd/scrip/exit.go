@@ -24,18 +24,16 @@ const (
 const exitCodesHelp = "Exit codes: 0 done, 1 not done (failed), 2 wrong usage, 3 refused by the rules, 4 not found, " +
 	"5 not allowed (unauthorized), 6 unknown (retry with the same idempotency key), 7 unavailable."
 
-// usageError is a mistake in how scrip was called.
 type usageError struct{ err error }
 
 func (e *usageError) Error() string { return e.err.Error() }
 func (e *usageError) Unwrap() error { return e.err }
 
-// errPartly ends a verb that did its work but for some rows, which it has told.
+// errPartly indicates a partial failure that has already been reported.
 var errPartly = errors.New("some rows failed")
 
-// exitCode is the one place where an error gets its code. The order matters: an
-// unknown outcome is unknown whatever else is known about it, and a code that
-// does not exist is not found before it is a refusal.
+// exitCode maps an error to its exit code. Order matters: an unknown outcome outranks other server
+// errors, and not found outranks a decline.
 func exitCode(err error) int {
 	var misused *usageError
 	switch {
@@ -59,8 +57,7 @@ func exitCode(err error) int {
 	return codeNotDone
 }
 
-// errorLine is what stderr gets with -o json: the server's words, or ours in the
-// same fields.
+// errorLine is the JSON form of server and local errors on stderr.
 type errorLine struct {
 	wire.Error
 	IdempotencyKey string `json:"idempotency_key,omitempty"`

@@ -9,8 +9,7 @@ type explainCmd struct {
 	Now  when   `help:"Evaluate at this time, or at the start of this date, instead of now." placeholder:"TIME"`
 }
 
-// Run prints the checks. That the code could not be redeemed is the answer, and
-// no failure of this verb.
+// Run prints the checks. It succeeds even if the code would be declined.
 func (c *explainCmd) Run(a *app) error {
 	req, err := c.request(c.Code)
 	if err != nil {

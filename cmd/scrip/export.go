@@ -24,7 +24,7 @@ type exportCmd struct {
 	Output   string   `short:"f" name:"file" help:"Output file, or - for standard output." default:"-" placeholder:"FILE"`
 }
 
-// Run waits for the file, loads it and deletes it on the server.
+// Run creates an export, downloads it and deletes it from the server.
 func (c *exportCmd) Run(a *app) error {
 	cl, err := c.client(a)
 	if err != nil {
@@ -65,7 +65,7 @@ func (c *exportCmd) Run(a *app) error {
 	return cl.DeleteExport(a.ctx, id)
 }
 
-// sheet is where a file goes that people may open in a spreadsheet.
+// sheet adds spreadsheet escaping to w if appropriate.
 func (c *exportCmd) sheet(w io.Writer) io.Writer {
 	if c.Format == wire.ExportCSV && (c.For == "spreadsheet" || c.For == "" && c.Output != "-") {
 		return wire.NewSheetWriter(w)
@@ -73,7 +73,7 @@ func (c *exportCmd) sheet(w io.Writer) io.Writer {
 	return w
 }
 
-// codes writes all codes with everything that an import reads.
+// codes exports all codes with every importable column.
 func (c *exportCmd) codes(a *app, cl *client.Client) error {
 	if len(c.Fields) > 0 || c.Keep != "" || c.Filters != "" || c.Order != "" || c.Format != wire.ExportCSV {
 		return usage(errors.New("codes are always exported in full as CSV, without --fields, --filters, --keep, --order or --format. To select columns, export voucher"))
@@ -85,7 +85,7 @@ func (c *exportCmd) codes(a *app, cl *client.Client) error {
 	return err
 }
 
-// canSave finds out that saveAs could not write, before a command makes anything.
+// canSave checks that path is writable before a command has side effects.
 func canSave(path string) error {
 	if path == "" || path == "-" {
 		return nil
@@ -97,7 +97,7 @@ func canSave(path string) error {
 	return errors.Join(f.Close(), os.Remove(f.Name()))
 }
 
-// besides makes the file that is to become path. An error names the path that was given.
+// besides creates a temporary file next to path. Errors refer to path.
 func besides(path string) (*os.File, error) {
 	if about, err := os.Stat(path); err == nil && about.IsDir() {
 		return nil, usage(fmt.Errorf("%s is a directory: specify a file", path))
@@ -110,7 +110,7 @@ func besides(path string) (*os.File, error) {
 	return f, err
 }
 
-// saveAs writes to standard output, or to a file that appears under its name when it is whole.
+// saveAs writes path atomically, or stdout if path is "-".
 func saveAs(a *app, path string, write func(io.Writer) error) error {
 	if path == "-" {
 		return write(a.out)

@@ -22,15 +22,14 @@ type generateCmd struct {
 	Key      string `help:"Idempotency key, generated if omitted. After exit code 6, retry with the same key." placeholder:"KEY"`
 }
 
-// generateReport is what a generation came to.
 type generateReport struct {
 	Job     string `json:"async_action_id,omitempty"`
 	Created int64  `json:"created"`
 	Failed  int64  `json:"failed"`
-	Code    string `json:"code,omitempty"` // of a single one
+	Code    string `json:"code,omitempty"` // only with --count 1
 	CSV     string `json:"csv,omitempty"`
 	PINs    string `json:"pins,omitempty"`
-	pin     string // of a single one
+	pin     string // only with --count 1
 }
 
 func (c *generateCmd) Run(a *app) error {
@@ -85,7 +84,6 @@ func (c *generateCmd) Run(a *app) error {
 	return err
 }
 
-// save writes the files that were asked for.
 func (c *generateCmd) save(a *app, cl *client.Client, r *generateReport) error {
 	file := func(name string, write func(io.Writer) error) error {
 		if name == "" {
@@ -110,7 +108,7 @@ func (c *generateCmd) save(a *app, cl *client.Client, r *generateReport) error {
 	return file(c.CSV, func(w io.Writer) error { return cl.ExportCSV(a.ctx, c.Campaign, w) })
 }
 
-// generate makes one code at once, and more by a job.
+// generate creates one code directly, or several with a job.
 func (c *generateCmd) generate(a *app, cl *client.Client) (r generateReport, err error) {
 	req := &wire.GenerateRequest{DrawPIN: c.PINs != ""}
 	if c.Pattern != "" {

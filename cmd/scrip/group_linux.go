@@ -5,7 +5,7 @@ import (
 	"syscall"
 )
 
-// inOwnGroup keeps a terminal's Ctrl-C from a process, which ends with this one.
+// inOwnGroup shields a child from terminal signals and terminates it if the parent dies.
 func inOwnGroup(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
 }

@@ -4,5 +4,4 @@ package main
 
 import "os/exec"
 
-// inOwnGroup is for systems with process groups.
 func inOwnGroup(*exec.Cmd) {}

@@ -7,5 +7,5 @@ import (
 	"syscall"
 )
 
-// inOwnGroup keeps a terminal's Ctrl-C from a process.
+// inOwnGroup shields a child from terminal signals.
 func inOwnGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }

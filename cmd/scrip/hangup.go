@@ -9,11 +9,10 @@ import (
 	"golang.org/x/term"
 )
 
-// SIGHUP has two meanings. A terminal that is closed sends it to what was started there, which has to
-// end. An operator, or a program that rotates logs, sends it for the settings to be read again.
+// SIGHUP means exit if the terminal closed, and reload the configuration otherwise.
 
-// closedTerminal reports whether the terminal that the program was started from is gone. It is nil where
-// nobody closes one: without a terminal, and under nohup.
+// closedTerminal returns a function that reports whether the terminal has closed. It returns nil
+// without a terminal or under nohup.
 func closedTerminal(in *os.File) func() bool {
 	if !term.IsTerminal(int(in.Fd())) || signal.Ignored(syscall.SIGHUP) {
 		return nil
@@ -21,8 +20,8 @@ func closedTerminal(in *os.File) func() bool {
 	return func() bool { return !term.IsTerminal(int(in.Fd())) }
 }
 
-// onHangup returns a context that ends with a's, or when the terminal is closed, and a channel that gets
-// something for each other SIGHUP, or for several at once. end lets go of the signal.
+// onHangup returns a context that is also canceled when the terminal closes, and a channel of other
+// SIGHUPs, coalesced. end removes the handler.
 func (a *app) onHangup() (ctx context.Context, again <-chan struct{}, end func()) {
 	ctx, stop := context.WithCancel(a.ctx)
 	signals, asked, over := make(chan os.Signal, 1), make(chan struct{}, 1), make(chan struct{})
@@ -36,7 +35,7 @@ func (a *app) onHangup() (ctx context.Context, again <-chan struct{}, end func()
 			}
 			select {
 			case asked <- struct{}{}:
-			default: // it is to be read again already
+			default: // a reload is already pending
 			}
 		}
 	}()

@@ -40,15 +40,15 @@ func moveAliasesToHelp(root *kong.Node) {
 	walk(root, "")
 }
 
-// printHelp is kong's help. Of a verb that has a command of its own beside others, such as
-// import, it shows the flags, too: people who ask for `scrip import --help` want to import.
+// printHelp extends kong's help to show a default subcommand's flags, as for `scrip import --help`.
 func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
 	moveAliasesToHelp(ctx.Model.Node)
 	verb := ctx.Selected()
 	if verb == nil || verb.DefaultCmd == nil {
 		return kong.DefaultHelpPrinter(options, ctx)
 	}
-	ctx.Path = append(ctx.Path, &kong.Path{Command: verb.DefaultCmd}) // the process ends with the help
+	// safe: the process exits after help
+	ctx.Path = append(ctx.Path, &kong.Path{Command: verb.DefaultCmd})
 	if err := kong.DefaultHelpPrinter(options, ctx); err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
 	return nil
 }
 
-// helpOfValue says the default of a flag, too: kong leaves it out where a flag has a placeholder.
+// helpOfValue appends the default, which kong omits for flags with a placeholder.
 func helpOfValue(v *kong.Value) string {
 	if v.Flag == nil || v.Flag.PlaceHolder == "" || v.Default == "" || strings.Contains(v.Help, v.Default) {
 		return kong.DefaultHelpValueFormatter(v)

@@ -23,7 +23,7 @@ type historyImportCmd struct {
 	Customers string `help:"For Voucherify orders: the customer export, with id and source_id." placeholder:"FILE"`
 }
 
-// Run uploads the file and follows the job. The same file again adds only what is missing.
+// Run uploads the file and waits for the job. A rerun adds only missing rows.
 func (c *historyImportCmd) Run(a *app) (err error) {
 	cl, err := c.client(a)
 	if err != nil {
@@ -52,7 +52,7 @@ func (c *historyImportCmd) Run(a *app) (err error) {
 	return c.importRows(a, cl, try, command, c.File, func() (*wire.Accepted, error) { return cl.ImportHistory(a.ctx, sent, hints()) })
 }
 
-// withCustomers is the file with the shop's own ids of its customers.
+// withCustomers joins the file with the shop's customer IDs.
 func (c *historyImportCmd) withCustomers() (io.ReadSeeker, error) {
 	var tables [2]*rows.Table
 	for i, path := range [...]string{c.File, c.Customers} {

@@ -34,9 +34,8 @@ type importCmd struct {
 	Rejects  string   `help:"Write rejected rows to this file. Defaults to FILE.rejects.csv." placeholder:"FILE"`
 }
 
-// Run uploads the file and follows the job. Its key is the digest of the file and
-// the campaign, so running it again goes on where it was, and creates nothing
-// twice (K4). Who wants that says so.
+// Run uploads the file and waits for the job. The idempotency key derives from the file and
+// campaign, so a rerun resumes without duplicates (K4) unless --again is set.
 func (c *importCmd) Run(a *app) (err error) {
 	if c.Create != "" && c.Campaign == "" {
 		return usage(errors.New("--create needs --campaign, the name of the campaign"))
@@ -69,7 +68,6 @@ func (c *importCmd) Run(a *app) (err error) {
 	return err
 }
 
-// send uploads the file and follows the job.
 func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, try trial) error {
 	how := c.hints()
 	key, size, err := importKey(file, c.Campaign, how)
@@ -93,7 +91,7 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 		}
 		metadata := a.tellRead(job)
 		done, err := follow(a, cl, job.AsyncActionID, "importing")
-		if job.Replayed && !once && cameToNothing(err) { // what stood in its way may be gone
+		if job.Replayed && !once && cameToNothing(err) { // the cause may have been fixed
 			if !a.json {
 				a.say("the earlier import created nothing, so the file is being imported again")
 			}
@@ -119,19 +117,19 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 	}
 }
 
-// cameToNothing reports a job that failed before it made anything.
+// cameToNothing reports whether a job failed without creating anything.
 func cameToNothing(err error) bool {
 	failed := (*client.JobFailedError)(nil)
 	return errors.As(err, &failed) && (failed.Action.Result == nil || failed.Action.Result.DoneCount == 0)
 }
 
-// open opens the file. Standard input is copied to a file that is gone when it is closed: it
-// is read twice, for the key and for the server.
+// open opens the input. Stdin is spooled to an unlinked file, since it is read for both the key and
+// the upload.
 func (c *importCmd) open(input io.Reader) (*os.File, error) {
 	if c.File != "-" {
 		return openRows(c.File)
 	}
-	c.File = "stdin" // for the name of the rejects
+	c.File = "stdin" // names the rejects file
 	file, err := os.CreateTemp("", "scrip-import-")
 	if err != nil {
 		return nil, err
@@ -146,11 +144,10 @@ func (c *importCmd) open(input io.Reader) (*os.File, error) {
 	return file, nil
 }
 
-// importKey names the import of this file, read in this way, into this campaign. It leaves the file
-// at its start.
+// importKey derives an idempotency key from the file, hints and campaign, then rewinds the file.
 func importKey(file io.ReadSeeker, campaign string, how wire.ImportHints) (key string, size int64, err error) {
 	h := sha256.New()
-	_, _ = io.WriteString(h, campaign+"\x00") // a hash takes everything
+	_, _ = io.WriteString(h, campaign+"\x00") // cannot fail
 	if said, err := json.Marshal(how); err == nil && string(said) != "{}" {
 		_, _ = h.Write(said)
 	}
@@ -161,8 +158,8 @@ func importKey(file io.ReadSeeker, campaign string, how wire.ImportHints) (key s
 	return "import-" + hex.EncodeToString(h.Sum(nil)), size, err
 }
 
-// toCreate reads the campaign that --create describes. It is nil without one, and where the file is gone and the
-// campaign is there.
+// toCreate loads the --create definition. It returns nil if the flag is unset, or the file is
+// missing but the campaign exists.
 func (c *importCmd) toCreate(a *app, cl *client.Client) (*wire.CampaignCreate, error) {
 	if c.Create == "" {
 		return nil, nil
@@ -176,7 +173,7 @@ func (c *importCmd) toCreate(a *app, cl *client.Client) (*wire.CampaignCreate, e
 	return req, err
 }
 
-// describedCampaign reads the campaign that a file describes, under this name.
+// describedCampaign loads a campaign definition. A non-empty name overrides the file's.
 func describedCampaign(name, path string) (*wire.CampaignCreate, error) {
 	text, err := readBounded(path, configBytesMax)
 	if err != nil {
@@ -214,8 +211,8 @@ func createCampaign(a *app, cl *client.Client, req *wire.CampaignCreate) error {
 	return err
 }
 
-// makeFirst makes a campaign that has codes of its own besides those of the file. The file is tried
-// before. Such a campaign gets the file as one that was there.
+// makeFirst dry-runs the file, then creates a campaign that also generates codes. The import treats
+// it as existing.
 func (c *importCmd) makeFirst(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, how wire.ImportHints) error {
 	plain := *create
 	plain.VouchersCount = wire.Opt[int64]{}
@@ -248,8 +245,7 @@ func (c *importCmd) upload(a *app, cl *client.Client, create *wire.CampaignCreat
 	return cl.ImportFile(a.ctx, c.Campaign, from, how, client.Key(key), client.FileName(filepath.Base(c.File)))
 }
 
-// follow waits for a job with a bar. The job does not need us: it goes on when
-// the waiting is given up.
+// follow waits for a job with a progress bar. The job continues if the wait is abandoned.
 func follow(a *app, cl *client.Client, id, what string) (*wire.AsyncAction, error) {
 	drawn := a.bars()
 	bar := drawn.percent(what)
@@ -268,8 +264,8 @@ func follow(a *app, cl *client.Client, id, what string) (*wire.AsyncAction, erro
 	return done, stillRuns(ctx, "job", id, err)
 }
 
-// patience is for who waits until something is over. --timeout ends that, too, where somebody has written it: as a variable
-// or in a file it is for all commands, and says how long a request may take.
+// patience returns the context for long waits. Only an explicit --timeout flag limits it; from the
+// environment or a file, the timeout is per request.
 func (a *app) patience() (context.Context, context.CancelFunc) {
 	if a.parsed != nil && onCommandLine(a.parsed, "timeout") {
 		for _, flag := range a.parsed.Selected().Flags {
@@ -281,7 +277,7 @@ func (a *app) patience() (context.Context, context.CancelFunc) {
 	return context.WithCancel(a.ctx)
 }
 
-// stillRuns says of an error what became of the thing that was waited for.
+// stillRuns notes in err that the work continues on the server, if ctx is done.
 func stillRuns(ctx context.Context, what, id string, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
@@ -289,20 +285,19 @@ func stillRuns(ctx context.Context, what, id string, err error) error {
 	return fmt.Errorf("stopped waiting; the %s %s continues on the server: %w", what, id, ctx.Err())
 }
 
-// importReport is what an import came to.
 type importReport struct {
 	Job       string `json:"async_action_id"`
 	Requested int64  `json:"requested"`
 	Created   int64  `json:"created"`
 	Rejected  int64  `json:"rejected"`
-	// LeftOut are those of the rejected rows that an answer or a correction has left out, and sums. There are those whose
-	// codes were there already, where that is no failure.
+	// LeftOut counts rejected rows that were skipped on purpose or are totals. There counts
+	// existing codes, when those are not failures.
 	LeftOut int64  `json:"left_out,omitempty"`
 	There   int64  `json:"there_already,omitempty"`
 	Rejects string `json:"rejects,omitempty"`
 	// Metadata are the columns that were kept as metadata.
 	Metadata []string `json:"metadata_columns,omitempty"`
-	// Questions are those that nobody had answered.
+	// Questions lists unanswered questions.
 	Questions *[]wire.ImportQuestion `json:"questions,omitempty"`
 }
 
@@ -318,7 +313,8 @@ func (c *importCmd) report(a *app, cl *client.Client, job *wire.AsyncAction, met
 		if r.Rejects == "" {
 			r.Rejects = c.File + ".rejects.csv"
 		}
-		calm := a.asks() || c.flags() != "" || c.Fix != nil // a program of the first releases learns of them by the exit code
+		// scripts written for early releases expect duplicates to fail
+		calm := a.asks() || c.flags() != "" || c.Fix != nil
 		var by map[string]int64
 		if by, unwritten = saveRejects(a, cl, job.ID, r.Rejects, calm); unwritten != nil {
 			r.Rejects, unwritten = "", fmt.Errorf("%w; rerun the command with --rejects FILE to save them; nothing is imported twice", unwritten)

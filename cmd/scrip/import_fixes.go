@@ -12,12 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Corrections of single rows: a terminal goes through the rows that a dry run lists, and others get the flag.
+// Per-row corrections, entered interactively or with --fix.
 
-// correction is what can be said of a row. One that asks takes a cell for its column.
+// correction is a menu entry. One with a prompt takes a value for its column.
 type correction struct{ text, says, asks string }
 
-// Corrections that stand for several, of which one is chosen next: there are more than letters.
+// Submenus, needed because there are more corrections than letters.
 const (
 	forProducts  = "products and quantities"
 	forOneFree   = "one free of several"
@@ -58,7 +58,6 @@ const (
 	asksItems       = "Number of items, including the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th. For the second at half price: 2 50%"
 )
 
-// correctionWays are those that one stands for.
 var correctionWays = map[string][]correction{
 	forProducts: {
 		{"only for these products", "applicable_to", asksProducts},
@@ -81,7 +80,7 @@ var correctionWays = map[string][]correction{
 	},
 }
 
-// correct goes through rows, and returns the corrections that somebody has typed.
+// correct prompts for corrections to each row.
 func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
 	a.say("\nEnter one or more letters for each row: a keeps the row unchanged, and z keeps all remaining rows. A later correction replaces an earlier one.")
 	rows = rejectedFirst(rows)
@@ -113,13 +112,12 @@ func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
 	return fixes, nil
 }
 
-// rejectedFirst is the order in which rows are gone through.
 func rejectedFirst(rows []wire.ImportRow) []wire.ImportRow {
 	return slices.Concat(slices.DeleteFunc(slices.Clone(rows), func(row wire.ImportRow) bool { return row.Rejected == "" }),
 		slices.DeleteFunc(slices.Clone(rows), func(row wire.ImportRow) bool { return row.Rejected != "" }))
 }
 
-// correctOne returns the corrections that somebody types for any row of the file. which is its code, or line and a number.
+// correctOne prompts for corrections to one row, given as a code or "line N".
 func (a *app) correctOne(which string) (fixes []string, err error) {
 	a.sayCorrections()
 	said, _, err := a.askCorrections(oneLine(which))
@@ -129,7 +127,7 @@ func (a *app) correctOne(which string) (fixes []string, err error) {
 	return fixes, err
 }
 
-// askCorrections returns what stands behind the colon of each that is typed for a row. last says that no more rows are to be asked.
+// askCorrections returns a row's corrections without the row prefix. last means stop prompting.
 func (a *app) askCorrections(which string) (said []string, last bool, err error) {
 	letters := ""
 	for letters == "" || strings.ContainsFunc(letters, func(c rune) bool { return c < 'a' || int(c-'a') >= len(corrections) }) {
@@ -160,7 +158,7 @@ func (a *app) askCorrections(which string) (said []string, last bool, err error)
 	return said, false, nil
 }
 
-// askWay returns which is meant of the corrections that one stands for.
+// askWay prompts with the entry's submenu, if any.
 func (a *app) askWay(one correction) (_ correction, ok bool) {
 	ways := correctionWays[one.text]
 	if ways == nil {
@@ -180,7 +178,7 @@ func (a *app) askWay(one correction) (_ correction, ok bool) {
 	}
 }
 
-// reasonOf is why a row would be rejected, without its line.
+// reasonOf returns the rejection reason without its line prefix.
 func reasonOf(row *wire.ImportRow) string {
 	return strings.TrimPrefix(row.Rejected, wire.FixOfLine(row.Line)+" ")
 }
@@ -196,7 +194,7 @@ func (a *app) sayCorrections() {
 	}
 }
 
-// rowWords says a row with its remark, and what would become of it.
+// rowWords formats a row with its note and expected result.
 func rowWords(row *wire.ImportRow) string {
 	text := strings.TrimSpace(fmt.Sprintf("line %d  %s", row.Line, row.Code))
 	if row.Remark != "" {
@@ -214,7 +212,7 @@ func rowWords(row *wire.ImportRow) string {
 	return text
 }
 
-// worthWords says what a code gives, how often and when.
+// worthWords formats a code's value, limits and validity.
 func worthWords(row *wire.ImportRow) string {
 	v := row.As
 	var said []string
@@ -287,7 +285,7 @@ func targetWords(targets []wire.DiscountTarget) string {
 	return strings.Join(names, " and ")
 }
 
-// forgetRows has the rows of some corrections shown again, also if these have changed nothing.
+// forgetRows forces corrected rows to be displayed again, even if unchanged.
 func forgetRows(shown map[string]bool, fixes []string) {
 	for _, fix := range fixes {
 		row, _, _ := strings.Cut(strings.ToLower(fix), ":")
@@ -296,7 +294,7 @@ func forgetRows(shown map[string]bool, fixes []string) {
 	shown[""] = true // something was shown
 }
 
-// sayAnew says a summary, and lists the rows to look at. Of what was shown before it repeats nothing that is as it was.
+// sayAnew prints the summary and review rows, omitting lines already shown.
 func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]bool) {
 	before, title := maps.Clone(shown), "\nRows to review. Scrip does not interpret notes:"
 	if len(before) > 0 {
@@ -322,7 +320,7 @@ func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]
 	section(title+"\n", listed)
 }
 
-// sayReview lists the rows that somebody may want to correct, and says how.
+// sayReview lists rows to review and explains --fix.
 func (a *app) sayReview(rows []wire.ImportRow) {
 	if len(rows) == 0 || a.json {
 		return

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// askLosses asks about each column that refuses a file, or some rows, until somebody accepts its loss. Of other refusals the import tells.
+// askLosses prompts to skip or drop each unsupported column. The import reports other rejections.
 func (a *app) askLosses(refused []string, all []wire.ImportLoss, codes *importCmd) (again bool, err error) {
 	for _, why := range refused {
 		found := losses.FindStringSubmatch(why)
@@ -31,7 +31,7 @@ func (a *app) askLosses(refused []string, all []wire.ImportLoss, codes *importCm
 	return again, nil
 }
 
-// sayLosing lists the codes that would come without a column, with what they then give.
+// sayLosing previews the codes that would lose a column.
 func (a *app) sayLosing(all []wire.ImportLoss, column string) {
 	at := slices.IndexFunc(all, func(l wire.ImportLoss) bool { return l.Column == column })
 	if at < 0 {

@@ -28,7 +28,6 @@ func (try trial) from(file io.Seeker) trial {
 
 var errUnanswered = errors.New("a question has no answer; nothing was imported")
 
-// asks reports that somebody sits at the terminal.
 func (a *app) asks() bool { return a.answers != nil && !a.json }
 
 // review lets a terminal user edit the mapping and correct rows until they confirm the import. It
@@ -149,7 +148,6 @@ func importedRows(r *wire.ImportReport) int64 {
 	return n
 }
 
-// summaryOf is what somebody should know of a list before it is imported.
 func summaryOf(r *wire.ImportReport) []string {
 	lines := slices.Clone(r.Notes)
 	if at := slices.IndexFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Field == "expiration_date" && c.Form != "" }); at >= 0 {
@@ -176,7 +174,7 @@ func (a *app) sayResuming(why error, command string) {
 	}
 }
 
-// connectionFlags are those of the command line that say which server is meant. A token is among them as a file alone.
+// connectionFlags returns the explicit connection flags. A token is included only as @FILE.
 func (a *app) connectionFlags() (text string) {
 	if a.parsed == nil {
 		return ""
@@ -192,7 +190,7 @@ func (a *app) connectionFlags() (text string) {
 	return text
 }
 
-// isRefusedFile reports an import that was refused for what its file says: at once, or by a job that made nothing.
+// isRefusedFile reports whether the file's content was rejected, directly or by its job.
 func isRefusedFile(err error) bool {
 	var answer *wire.Error
 	var failed *client.JobFailedError

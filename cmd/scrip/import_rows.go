@@ -11,14 +11,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// listFlags are those of a file whose rows are objects.
+// listFlags holds the flags of customer and product imports.
 type listFlags struct {
 	connection
 	DryRun bool `help:"Preview the column mapping and results without changing anything."`
 	mappingFlags
 }
 
-// run uploads a list of customers, products or SKUs and follows the job, or tries it. verb is the command without its file.
+// run imports or dry-runs customers, products or SKUs. verb is the command without its file.
 func (c *listFlags) run(a *app, list, verb, path string) (err error) {
 	cl, err := c.client(a)
 	if err != nil {
@@ -64,7 +64,7 @@ func (c *listFlags) importRows(a *app, cl *client.Client, try trial, command, pa
 	return followRows(a, cl, job, path)
 }
 
-// followRows waits for the job of such a file, and says what came of it.
+// followRows waits for an import job and prints its result.
 func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) error {
 	done, err := follow(a, cl, job.AsyncActionID, "importing")
 	if err != nil {
@@ -73,7 +73,7 @@ func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) erro
 	rejects, unwritten := "", error(nil)
 	var by map[string]int64
 	if done.Result.FailedCount > 0 {
-		rejects = path + ".rejects.csv" // with what is wrong with each row
+		rejects = path + ".rejects.csv"
 		if by, unwritten = saveRejects(a, cl, done.ID, rejects, false); unwritten != nil {
 			rejects = ""
 		}
@@ -99,7 +99,7 @@ func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) erro
 	return nil
 }
 
-// tryRows shows what the server would make of such a file.
+// tryRows prints a dry run.
 func tryRows(a *app, try trial, command string) error {
 	r, err := try()
 	if err != nil {
@@ -118,7 +118,7 @@ func tryRows(a *app, try trial, command string) error {
 	})
 }
 
-// tellRead says how the server has read a file. It returns the columns that are kept as metadata.
+// tellRead prints how the server interpreted a file and returns the metadata columns.
 func (a *app) tellRead(job *wire.Accepted) (metadata []string) {
 	if job.MetadataColumns != nil {
 		metadata = *job.MetadataColumns
@@ -145,10 +145,10 @@ func (a *app) tellRead(job *wire.Accepted) (metadata []string) {
 	return metadata
 }
 
-// openRows opens a file to upload. A folder, or a file that is too large, would fail only while it is sent.
+// openRows opens an upload, failing early for directories and oversized files.
 func openRows(path string) (*os.File, error) {
 	switch about, err := os.Stat(path); {
-	case err != nil: // Open says it
+	case err != nil: // reported by Open
 	case about.IsDir():
 		return nil, fmt.Errorf("%s is a directory: specify one file", path)
 	case about.Size() > coupon.UploadBytesMax:

@@ -18,7 +18,6 @@ func (c *importCmd) hints() wire.ImportHints {
 	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip, Answers: c.Answers, Fix: c.Fix, Map: c.Map}
 }
 
-// trial asks what the server would make of the file.
 func (c *importCmd) trial(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker) trial {
 	return trial(func() (*wire.ImportReport, error) {
 		how := c.hints()
@@ -31,7 +30,6 @@ func (c *importCmd) trial(a *app, cl *client.Client, create *wire.CampaignCreate
 	}).from(file)
 }
 
-// try shows it.
 func (c *importCmd) try(a *app, try trial) error {
 	r, err := try()
 	if err != nil {
@@ -46,14 +44,14 @@ func (c *importCmd) try(a *app, try trial) error {
 	return err
 }
 
-// saySettling prints the commands that settle what a report leaves open.
+// saySettling prints commands that resolve the report's open issues.
 func (c *importCmd) saySettling(a *app, r *wire.ImportReport) {
 	if !a.sayUnresolved(r, c.command()) {
 		c.printCommands(a, strings.Join(r.Refused, " "))
 	}
 }
 
-// showTried shows what is the same for every file, and what sums says of one that would be imported.
+// showTried prints a dry-run report, calling sums unless the file is rejected.
 func showTried(a *app, r *wire.ImportReport, sums func(*table)) error {
 	err := a.show(r, func(t *table) {
 		showMapping(t, r)
@@ -77,7 +75,7 @@ func showTried(a *app, r *wire.ImportReport, sums func(*table)) error {
 	return errRefusedFile
 }
 
-// errRefusedFile ends a dry run of a file that an import would refuse. The reasons were told.
+// errRefusedFile is returned after the rejection reasons have been printed.
 var errRefusedFile = errors.New("the file would be rejected")
 
 func showSums(t *table, r *wire.ImportReport) {
@@ -109,7 +107,7 @@ func showRejects(t *table, r *wire.ImportReport) {
 	}
 }
 
-// exampleOf has one number: the line where it is known, or else the row.
+// exampleOf formats a reject with its line number, or its row number if that is unknown.
 func exampleOf(no *wire.ImportReject) string {
 	if tellsLine.MatchString(no.Details) {
 		return strings.TrimPrefix(no.Code+", "+no.Details, ", ")
@@ -120,7 +118,6 @@ func exampleOf(no *wire.ImportReject) string {
 	return fmt.Sprintf("row %d, %s: %s", no.Row, no.Code, no.Details)
 }
 
-// campaignWords says how many codes go to a campaign, and what a new one is.
 func campaignWords(m *wire.ImportCampaign) string {
 	text := fmt.Sprintf("%s, %d codes", m.Name, m.Codes)
 	if m.Create == nil {
@@ -142,15 +139,15 @@ func sumOf(sum string) string {
 	return "together " + sum
 }
 
-// advise prints the commands that settle what the server could not know. A dry run has all of it, and a job only the
-// beginning of its reasons.
+// advise suggests commands that resolve a rejection. It repeats the dry run, since a job truncates
+// its reasons.
 func (c *importCmd) advise(a *app, try trial, refusal error) {
 	if a.json || !isRefusedFile(refusal) {
 		return
 	}
 	if r, err := try(); err == nil {
 		c.saySettling(a, r)
-	} else { // the refusal is told in any case
+	} else { // the rejection is reported regardless
 		c.printCommands(a, refusal.Error())
 	}
 }
@@ -160,8 +157,7 @@ var (
 	losses  = regexp.MustCompile(`--drop ('(?:[^']|'\\'')*'|"(?:[^"\\]|\\.)*")`)
 )
 
-// printCommands prints the command again with all that a text wants to be said. Where there are
-// several ways to say it, each has its command.
+// printCommands prints the command with the flags suggested in text, once per combination.
 func (c *importCmd) printCommands(a *app, text string) {
 	ways := []string{""}
 	for _, flag := range [...]string{"--amounts", "--dates"} {
@@ -198,7 +194,6 @@ func (c *importCmd) printCommands(a *app, text string) {
 	}
 }
 
-// unquoted is a word of a message without its quotes.
 func unquoted(word string) string {
 	if text, err := strconv.Unquote(word); err == nil && word[0] == '"' {
 		return text
@@ -209,7 +204,6 @@ func unquoted(word string) string {
 // command returns the equivalent command line.
 func (c *importCmd) command() string { return "scrip import " + quoted(c.File) + c.said() }
 
-// said is what the command line had besides the file.
 func (c *importCmd) said() (text string) {
 	if c.DryRun {
 		text = " --dry-run"
@@ -231,7 +225,7 @@ func (c *importCmd) said() (text string) {
 	return text + c.flags()
 }
 
-// quoted is a word that a shell takes as it is.
+// quoted shell-quotes word if needed.
 func quoted(word string) string {
 	plain := func(r rune) bool {
 		return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("-_./:,@%+=", r)

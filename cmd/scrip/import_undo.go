@@ -21,7 +21,7 @@ type importUndoCmd struct {
 	Job string `arg:"" help:"Job ID, as printed by scrip import."`
 }
 
-// Run follows the job and shows which codes stay.
+// Run waits for the undo job and lists the codes it did not delete.
 func (c *importUndoCmd) Run(a *app) error {
 	cl, err := c.client(a)
 	if err != nil {
@@ -56,7 +56,7 @@ func (c *importUndoCmd) Run(a *app) error {
 	}))
 }
 
-// whyLeft says of each code that a job left alone why, in a sentence: they all have one key.
+// whyLeft returns the message for each skipped code, since all share one error key.
 func whyLeft(a *app, cl *client.Client, job string) (map[string]string, error) {
 	var text bytes.Buffer
 	if err := cl.RejectsCSV(a.ctx, job, &text); err != nil {

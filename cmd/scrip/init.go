@@ -12,7 +12,7 @@ import (
 
 type initCmd struct{ serverSettings }
 
-// Run makes the data directory and closes it again. What exists is left as it is.
+// Run initializes the data directory. An existing one is left unchanged.
 func (c *initCmd) Run(a *app) error {
 	if err := c.check(); err != nil {
 		return err

@@ -35,7 +35,7 @@ func (c *jobsListCmd) Run(a *app) error {
 	})
 }
 
-// inShort is the first sentence of what the server says of an error, behind its key and what the key means.
+// inShort returns the first sentence of an error's details.
 func inShort(said string) string {
 	if _, details, ok := strings.Cut(said, " ("); ok {
 		said = strings.TrimSuffix(details, ")")
@@ -56,7 +56,7 @@ type jobsCancelCmd struct {
 	Job string `arg:"" help:"Job ID, from scrip jobs ls."`
 }
 
-// Run waits until nothing of the job is on its way any more, and says what it has done.
+// Run cancels the job, waits for it to stop and prints its progress.
 func (c *jobsCancelCmd) Run(a *app) error {
 	cl, err := c.client(a)
 	if err != nil {

@@ -76,13 +76,13 @@ func (c *keysRotateCmd) Run(a *app) error {
 		return err
 	}
 	if err := c.keep(a, key); err != nil {
-		return errors.Join(a.showKey(key), err) // nobody can read it again
+		return errors.Join(a.showKey(key), err) // the token cannot be retrieved later
 	}
 	return a.showKey(key)
 }
 
-// keep writes the new token where the other verbs read that of the same key: the next
-// rotation ends the one that is there.
+// keep updates the credentials file if it holds this key, since the next rotation revokes the old
+// token.
 func (c *keysRotateCmd) keep(a *app, key *wire.APIKey) error {
 	kept, ok, err := usableCredentials(c.Data)
 	if err != nil || !ok || kept.AppID != key.AppID || key.Secret == "" {
@@ -100,7 +100,7 @@ func (c *keysRotateCmd) keep(a *app, key *wire.APIKey) error {
 	return nil
 }
 
-// showKey prints a key with its token, which nobody can read again.
+// showKey prints a key, including its one-time-visible token.
 func (a *app) showKey(key *wire.APIKey) error {
 	return a.show(key, func(t *table) {
 		t.field("Id", key.ID)

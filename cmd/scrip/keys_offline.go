@@ -15,8 +15,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// offline makes a key in a data directory that nobody serves. Who may write there needs
-// no other key.
+// offline creates a key in a stopped server's data directory. Write access is the only
+// authorization.
 func (c *keysCreateCmd) offline(a *app) (err error) {
 	ring, err := engine.OpenKeyring(engine.Config{Dir: c.Data,
 		Logger: slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelError}))})
@@ -34,10 +34,10 @@ func (c *keysCreateCmd) offline(a *app) (err error) {
 	opens := func(kept credentials) bool {
 		return ring.Opens(engine.Credentials{AppID: kept.AppID, AppToken: kept.AppToken})
 	}
-	return errors.Join(a.showKey(key), c.keep(a, opens, key)) // nobody can read it again
+	return errors.Join(a.showKey(key), c.keep(a, opens, key)) // the token cannot be retrieved later
 }
 
-// byOps asks a server that runs. Who reaches its ops address may let herself into the console too.
+// byOps creates a key through the ops port, which can already grant console access.
 func (c *keysCreateCmd) byOps(a *app) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
@@ -57,13 +57,12 @@ func (c *keysCreateCmd) byOps(a *app) error {
 		}
 		defer cl.Close()
 		_, err = cl.Keys(ctx, client.Page{Limit: 1})
-		return !client.Is(err, wire.KeyUnauthorized) // a server that does not answer says nothing of the key
+		return !client.Is(err, wire.KeyUnauthorized) // other errors do not show that the key is invalid
 	}
 	return errors.Join(a.showKey(key), c.keep(a, opens, key))
 }
 
-// keep puts an ADMIN key where the other verbs look for one, unless what lies there
-// still opens the directory.
+// keep saves an unrestricted ADMIN key to the credentials file, unless the stored key is valid.
 func (c *keysCreateCmd) keep(a *app, opens func(credentials) bool, key *wire.APIKey) error {
 	kept, ok, err := usableCredentials(c.Data)
 	if err != nil {

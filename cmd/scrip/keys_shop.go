@@ -16,7 +16,7 @@ type keysShopCmd struct {
 	URL  string `help:"URL at which the shop reaches Scrip. Defaults to the URL that this command uses." placeholder:"URL"`
 }
 
-// shopEnvironment is what a shop needs to ask Scrip, by the names of its variables.
+// shopEnvironment holds the environment variables a shop integration needs.
 type shopEnvironment struct {
 	Server   string `json:"SCRIP_SERVER"`
 	AppID    string `json:"SCRIP_APP_ID"`
@@ -44,7 +44,7 @@ func (c *keysShopCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	if key.Secret == "" { // the answer to a retry has none
+	if key.Secret == "" { // replayed responses omit it
 		return fmt.Errorf("the key %s was created, but its token was lost in transit: revoke it and rerun this command", key.ID)
 	}
 	a.say("scrip: the key %s is for the project %s, whose currency is %s. Its token will not be shown again", key.ID, project.Name, project.Currency)

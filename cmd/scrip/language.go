@@ -27,7 +27,7 @@ func englishTexts() (*languages.File, error) {
 	return languages.English(pages, engine.ShopperSentences())
 }
 
-// Run prints the file. It asks nobody.
+// Run prints the English translation file.
 func (*languageEnglishCmd) Run(a *app) error {
 	english, err := englishTexts()
 	if err != nil {
@@ -44,7 +44,7 @@ type languageCheckCmd struct {
 	Missing bool   `help:"List every missing translation."`
 }
 
-// Run fails if a text cannot be used. It asks nobody.
+// Run validates a translation file offline.
 func (c *languageCheckCmd) Run(a *app) error {
 	english, err := englishTexts()
 	if err != nil {
@@ -79,7 +79,7 @@ func (c *languageCheckCmd) Run(a *app) error {
 	return err
 }
 
-// readLanguages reads the folder of --languages; "" is none.
+// readLanguages loads the --languages directory, if set.
 func readLanguages(folder string, log *slog.Logger) (languages.Set, error) {
 	if folder == "" {
 		return nil, nil

@@ -17,7 +17,7 @@ type liabilityCmd struct {
 	Cards    string `help:"Write each card's closing balance to this CSV file, escaped for spreadsheets. Use - for unescaped standard output." placeholder:"FILE"`
 }
 
-// Run prints what is owed on gift cards, and what changed it.
+// Run prints the outstanding gift card liability and its movements.
 func (c *liabilityCmd) Run(a *app) error {
 	cl, err := c.client(a)
 	if err != nil {
@@ -37,8 +37,8 @@ func (c *liabilityCmd) Run(a *app) error {
 	return a.show(owed, func(t *table) { showLiability(t, owed) })
 }
 
-// showLiability has a column for each currency, in which everything sums up to the
-// last row. Where not all money was sold, it says below what is owed on which.
+// showLiability prints one column per currency, summing to Closing, with a breakdown by origin
+// unless all funds were sold.
 func showLiability(t *table, owed *wire.Liability) {
 	if len(owed.Data) == 0 {
 		t.row("No outstanding liability or transactions.")
@@ -69,7 +69,7 @@ func showLiability(t *table, owed *wire.Liability) {
 	t.field("As of", owed.AsOf)
 }
 
-// liabilityRow has what is on cards of one origin, or with "" on all of them.
+// liabilityRow prints amounts for one origin, or all if origin is empty.
 func liabilityRow(t *table, owed *wire.Liability, name, origin string, amount func(*wire.CurrencyLiability) int64) {
 	cells := []any{name}
 	for _, l := range owed.Data {
@@ -86,7 +86,7 @@ func liabilityRow(t *table, owed *wire.Liability, name, origin string, amount fu
 	}
 }
 
-// originsOf lists where the money came from; nothing where all of it was sold.
+// originsOf lists the origins of funds, or nil if all were sold.
 func originsOf(owed *wire.Liability) (origins []string) {
 	for _, origin := range []string{wire.OriginSold, wire.OriginGiven, wire.OriginGoodwill, wire.OriginBrought} {
 		if slices.ContainsFunc(owed.Origins, func(o wire.OriginLiability) bool { return o.Origin == origin }) {

@@ -17,7 +17,7 @@ func newLogger(out io.Writer, s *serverSettings, level *slog.LevelVar, terminal 
 
 func (s *serverSettings) logLevel() (level slog.Level) {
 	if err := level.UnmarshalText([]byte(s.LogLevel)); err != nil {
-		return slog.LevelInfo // kong's enum lets only levels through
+		return slog.LevelInfo // unreachable: kong validates the enum
 	}
 	return level
 }

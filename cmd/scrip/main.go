@@ -12,7 +12,7 @@ import (
 
 	"github.com/alecthomas/kong"
 	"github.com/willabides/kongplete"
-	_ "golang.org/x/crypto/x509roots/fallback" // for containers, which have no authorities of their own
+	_ "golang.org/x/crypto/x509roots/fallback" // for containers without root CAs
 
 	"github.com/scrip-engine/scrip/client"
 )
@@ -28,9 +28,8 @@ func main() {
 	os.Exit(run(newApp(ctx, os.Stdout, os.Stderr), os.Args[1:]))
 }
 
-// signalEcho is how long a second signal counts as the first one's echo: some
-// supervisors send one to the process and one to its group. After that, it ends
-// the process at once.
+// signalEcho is the window for ignoring duplicate signals, as some supervisors signal both process
+// and group. A later signal kills the process.
 const signalEcho = time.Second
 
 // grammar is the command line. Kong reads it by reflection.
@@ -88,10 +87,10 @@ type grammar struct {
 	Completion completionCmd `cmd:"" group:"other" help:"Print a shell completion script."`
 }
 
-// exited carries kong's request to end, for --help, out of its parser.
+// exited is the panic value that unwinds kong's parser on exit, as for --help.
 type exited struct{ code int }
 
-// commandLine is what the program is told: by its arguments, by variables, and by the settings file.
+// commandLine parses arguments, environment variables and the configuration file.
 type commandLine struct {
 	grammar grammar
 	files   fileResolver
@@ -120,7 +119,7 @@ func newCommandLine(a *app) (*commandLine, error) {
 	return l, nil
 }
 
-// run is the whole program but the process: it returns the exit code.
+// run executes a command and returns its exit code.
 func run(a *app, args []string) (code int) {
 	l, err := newCommandLine(a)
 	if err != nil {
@@ -139,7 +138,7 @@ func run(a *app, args []string) (code int) {
 		kongplete.Complete(l.parser) // ends through kong.Exit
 		return codeDone
 	}
-	if len(args) > 0 && args[0] == "help" { // as go and git have it
+	if len(args) > 0 && args[0] == "help" { // as in go and git
 		args = append(args[1:len(args):len(args)], "--help")
 	}
 	ctx, err := l.parser.Parse(args)
@@ -159,7 +158,7 @@ func run(a *app, args []string) (code int) {
 // readable.
 const helpColumns = 110
 
-// BeforeResolve loads the configuration file, before kong asks for its values.
+// BeforeResolve loads the configuration file before kong resolves values.
 func (g *grammar) BeforeResolve(ctx *kong.Context, files *fileResolver) error {
 	for _, flag := range ctx.Model.Flags {
 		if flag.Name != "config" {
@@ -172,7 +171,7 @@ func (g *grammar) BeforeResolve(ctx *kong.Context, files *fileResolver) error {
 	return nil
 }
 
-// usage marks an error of the command line.
+// usage marks err as a usage error.
 func usage(err error) error {
 	var already *usageError
 	if err == nil || errors.As(err, &already) {

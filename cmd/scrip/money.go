@@ -11,7 +11,7 @@ import (
 // minorUnits is an amount on the command line.
 type minorUnits int64
 
-// UnmarshalText reads a whole number, and tells whoever writes 12.50 how it is written.
+// UnmarshalText parses an integer, with a hint for decimals such as 12.50.
 func (m *minorUnits) UnmarshalText(text []byte) error {
 	n, err := strconv.ParseInt(string(text), 10, 64)
 	if err == nil {
@@ -25,8 +25,7 @@ func (m *minorUnits) UnmarshalText(text []byte) error {
 	return fmt.Errorf("%q is not an integer: amounts are in minor units, such as 1250 for 12.50", text)
 }
 
-// money prints minor units as people write them: 1999 and USD as "19.99 USD". A
-// currency that is not known leaves the number as it is.
+// money formats 1999 and USD as "19.99 USD". Unknown currencies print as minor units.
 func money(minor int64, currency string) string {
 	c, err := coupon.ParseCurrency(currency)
 	if err != nil {

@@ -12,7 +12,7 @@ type offersCmd struct {
 	Limit    int64      `help:"Number of offers to show, up to 50." default:"10" placeholder:"N"`
 }
 
-// Run prints what the customer may use, the best deal first.
+// Run prints the customer's eligible offers, best first.
 func (c *offersCmd) Run(a *app) error {
 	req := &wire.QualificationRequest{Cart: wire.ValidateRequest{Order: &wire.Order{Amount: wire.Some(int64(c.Amount)), Currency: c.Currency}}}
 	if c.Customer != "" {

@@ -20,8 +20,8 @@ const (
 	// opsAnswerBytesMax fits the status of the largest number of shards many times
 	// over.
 	opsAnswerBytesMax = 4 << 20
-	// opsTimeout is for an answer out of memory. Backups have no timeout: their
-	// length is that of the data, and Ctrl-C ends the waiting.
+	// opsTimeout applies to requests served from memory. Backups scale with the data and have no
+	// timeout.
 	opsTimeout = 15 * time.Second
 )
 
@@ -40,7 +40,7 @@ func (c *opsConnection) base() (string, error) {
 	return defaultOpsURL, nil
 }
 
-// token is what the ops address may ask for. That of a data directory is for the server of this directory alone.
+// token returns the ops token. A data directory's token is sent only to its own server.
 func (c *opsConnection) token(base string) (string, error) {
 	if c.OpsToken != "" && c.OpsToken != autoToken {
 		token, err := c.OpsToken.reveal("ops-token")
@@ -48,12 +48,12 @@ func (c *opsConnection) token(base string) (string, error) {
 	}
 	local, _, err := usableCredentials(c.Data)
 	if c.Data == "" || err != nil || local.OpsURL != base {
-		return "", nil // who needs one is told so
+		return "", nil // the server reports if one is required
 	}
 	return local.OpsToken, nil
 }
 
-// certificate is what a server that speaks TLS may ask for.
+// certificate loads the TLS client certificate, if configured.
 func (p *opsProof) certificate() (*tls.Config, error) {
 	if p.OpsClientCert == "" && p.OpsClientKey == "" {
 		return nil, nil
@@ -65,8 +65,7 @@ func (p *opsProof) certificate() (*tls.Config, error) {
 	return &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{own}}, nil
 }
 
-// ask sends one request to the ops address and reads its JSON into into. What
-// cannot be reached is unavailable.
+// ask sends an ops request and decodes the JSON response. Connection errors map to unavailable.
 func (c *opsConnection) ask(ctx context.Context, method, path string, query url.Values, into any) error {
 	body, err := c.fetch(ctx, method, path, query)
 	if err != nil {
@@ -78,7 +77,7 @@ func (c *opsConnection) ask(ctx context.Context, method, path string, query url.
 	return nil
 }
 
-// fetch is ask for an answer as it is.
+// fetch sends an ops request and returns the raw body.
 func (c *opsConnection) fetch(ctx context.Context, method, path string, query url.Values) ([]byte, error) {
 	base, err := c.base()
 	if err != nil {
@@ -126,7 +125,7 @@ func unreachable(err error) error {
 func opsFailure(base string, status int, body []byte) error {
 	var e wire.Error
 	if json.Unmarshal(body, &e) == nil && e.Key != "" {
-		if status == http.StatusNotFound && e.RequestID != "" { // only the API numbers its requests
+		if status == http.StatusNotFound && e.RequestID != "" { // only the API sets request IDs
 			return usage(fmt.Errorf("%s is the API address: set --ops to the server's --ops-addr", base))
 		}
 		return &e

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// guardOps has the operators' port ask for a token, if the settings want one.
+// guardOps requires token on the ops port, unless --ops-token is empty.
 func (s *server) guardOps(token string) {
 	if s.settings.OpsToken == "" {
 		token = ""
@@ -14,14 +14,14 @@ func (s *server) guardOps(token string) {
 	s.ops.Guard(token)
 }
 
-// takeOpsToken puts the token of the settings into effect. A data directory that was made without one goes on
-// without: scripts that knew none have to work.
+// takeOpsToken applies --ops-token. Directories created without a token stay unauthenticated, for
+// existing scripts.
 func (s *server) takeOpsToken() error {
 	token, err := s.settings.OpsToken.reveal("ops-token")
 	if err != nil {
 		return usage(err)
 	}
-	if s.settings.OpsToken.isFile() && len(token) < engine.TokenCharsMin { // an emptied file opens the port to nobody
+	if s.settings.OpsToken.isFile() && len(token) < engine.TokenCharsMin { // fail closed on a truncated file
 		return usage(fmt.Errorf("--ops-token: the file must have a token of at least %d characters", engine.TokenCharsMin))
 	}
 	if token == autoToken {

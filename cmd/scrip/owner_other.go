@@ -2,5 +2,5 @@
 
 package main
 
-// keepOwner has nothing to do where files do not belong to users by number.
+// keepOwner is a no-op without Unix file ownership.
 func keepOwner(_, _ string) error { return nil }

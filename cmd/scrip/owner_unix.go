@@ -10,8 +10,8 @@ import (
 	"syscall"
 )
 
-// keepOwner gives what root has written at path to the user whom the data directory belongs to: after
-// `sudo scrip keys rotate` the service must be able to start. Whoever may not give files away leaves them.
+// keepOwner chowns root's files under path to the data directory's owner, so the service still
+// starts after `sudo scrip keys rotate`. Permission errors are ignored.
 func keepOwner(data, path string) error {
 	if os.Geteuid() != 0 {
 		return nil
@@ -35,7 +35,7 @@ func keepOwner(data, path string) error {
 		if err != nil {
 			return err
 		}
-		// A file with a second name may be one of the system's.
+		// Skip hard links, which could point at system files.
 		if has, ok := info.Sys().(*syscall.Stat_t); !ok || has.Uid != 0 || !d.IsDir() && has.Nlink > 1 {
 			return nil
 		}

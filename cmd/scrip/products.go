@@ -10,7 +10,7 @@ type productsImportCmd struct {
 	SKUs bool   `name:"skus" help:"Import SKUs. Also requires a product_id column."`
 }
 
-// Run uploads the file and follows the job. The same file again changes nothing.
+// Run uploads the file and waits for the job. It is idempotent.
 func (c *productsImportCmd) Run(a *app) error {
 	if c.SKUs {
 		return c.run(a, "skus", "scrip products import --skus", c.File)

@@ -10,11 +10,10 @@ import (
 // progressColumns keeps bars readable on a wide terminal.
 const progressColumns = 100
 
-// bars draws progress on a terminal. Where there is none it draws nothing, and a
-// nil *bars does the same.
+// bars draws progress on a terminal. A nil *bars is a no-op.
 type bars struct{ mpb *mpb.Progress }
 
-// bars returns what draws on stderr. done ends it.
+// bars returns a stderr progress display, or nil. The caller must call done.
 func (a *app) bars() *bars {
 	if !a.terminal || a.json {
 		return nil
@@ -29,7 +28,7 @@ func (b *bars) done() {
 	}
 }
 
-// bar is one line. It must be ended, or done waits for it.
+// bar is one progress bar. bars.done blocks until it is ended.
 type bar struct{ mpb *mpb.Bar }
 
 // bytes begins a bar that counts bytes up to total.
@@ -64,8 +63,7 @@ func (b *bar) end() {
 	}
 }
 
-// counting moves a bar along with a file that is read, also back when it is read
-// again from its start.
+// counting tracks the read offset on a progress bar, including rewinds.
 type counting struct {
 	file io.ReadSeeker
 	bar  *bar

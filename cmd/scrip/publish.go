@@ -29,8 +29,7 @@ type publishCmd struct {
 }
 
 const (
-	// publishAtOnce is how many publications are asked for at a time: so many share a write to
-	// the server's disk.
+	// publishAtOnce is the number of concurrent requests, which can share a disk write.
 	publishAtOnce = 32
 	// publishFailuresShown bounds the messages about customers who got no code.
 	publishFailuresShown = 20
@@ -38,16 +37,15 @@ const (
 	pipedBytesMax = 64 << 20
 )
 
-// publishReport is what a distribution came to.
 type publishReport struct {
 	Published int64  `json:"published"`
-	Before    int64  `json:"published_before"` // who had a code already
+	Before    int64  `json:"published_before"` // customers who already had a code
 	Failed    int64  `json:"failed"`
 	CSV       string `json:"csv,omitempty"`
 }
 
-// Run gives each customer one code. Who has one keeps it, so that the command can be run again
-// after a crash, or when the segment has grown.
+// Run assigns a code to each customer who lacks one, so it can be rerun after a crash or when the
+// segment grows.
 func (c *publishCmd) Run(a *app) error {
 	if c.CSV == "-" && a.json {
 		return usage(errors.New("--csv - and -o json would both write to stdout: specify a file"))
@@ -83,7 +81,7 @@ func (c *publishCmd) Run(a *app) error {
 	return err
 }
 
-// output opens what --csv names. The file appears under its name when it is whole.
+// output opens the --csv destination. The returned function commits or discards it atomically.
 func (c *publishCmd) output(a *app) (io.Writer, func(whole bool) error, error) {
 	if c.CSV == "-" {
 		return a.out, func(bool) error { return nil }, nil
@@ -122,7 +120,7 @@ func (c *publishCmd) publish(a *app, cl *client.Client, to io.Writer) (r publish
 			switch {
 			case client.IsUnknown(errs[i]), client.IsUnavailable(errs[i]), client.IsDenied(errs[i]),
 				client.Is(errs[i], wire.KeyNoVoucherSuitableForPublishing):
-				return r, errs[i] // the next one would meet it too
+				return r, errs[i] // later requests would fail too
 			case errs[i] != nil:
 				if r.Failed++; r.Failed <= publishFailuresShown {
 					a.say("scrip: %s: %v", called(&some[i]), errs[i])
@@ -151,7 +149,7 @@ func called(c *wire.Customer) string {
 	return c.ID
 }
 
-// batches hands out the customers, publishAtOnce at a time.
+// batches yields customers in groups of publishAtOnce.
 func (c *publishCmd) batches(ctx context.Context, cl *client.Client) iter.Seq2[[]wire.Customer, error] {
 	return func(yield func([]wire.Customer, error) bool) {
 		some := make([]wire.Customer, 0, publishAtOnce)
@@ -173,7 +171,7 @@ func (c *publishCmd) batches(ctx context.Context, cl *client.Client) iter.Seq2[[
 	}
 }
 
-// everybody hands out who is named, then who stands in the file, then the segment.
+// everybody yields customers from the arguments, then the file, then the segment.
 func (c *publishCmd) everybody(ctx context.Context, cl *client.Client) iter.Seq2[wire.Customer, error] {
 	return func(yield func(wire.Customer, error) bool) {
 		if len(c.Customers) == 0 && c.From == "" && c.Segment == "" {
@@ -243,7 +241,7 @@ func (c *publishCmd) eachInFile(yield func(wire.Customer, error) bool) (more boo
 	}
 }
 
-// customerOf reads who stands in a row, as an import of customers does.
+// customerOf parses a row as a customer import does.
 func customerOf(columns []headers.Column, row []string) (wire.Customer, error) {
 	said := map[string]any{}
 	for i, cell := range row[:min(len(row), len(columns))] {
@@ -265,7 +263,7 @@ func customerOf(columns []headers.Column, row []string) (wire.Customer, error) {
 	return who, nil
 }
 
-// customersIn reads a list as an import does. One that comes through a pipe is read whole before.
+// customersIn opens a customer list. Piped input is buffered in memory.
 func customersIn(f *os.File) (*lists.Table, error) {
 	info, err := f.Stat()
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// reconciled is a row that is not in the restored state, or was not.
+// reconciled is an input row and its reconciliation state.
 type reconciled struct {
 	Line   int    `json:"line"`
 	Code   string `json:"code"`
@@ -29,29 +29,29 @@ type reconciled struct {
 	// Warning explains why a missing row may be a duplicate.
 	Warning string `json:"warning,omitempty"`
 
-	use     engine.KnownRedemption // of a redemption and a refund
+	use     engine.KnownRedemption // for redemptions and refunds
 	credits engine.KnownCredits
-	back    int64         // what a refund gave back; 0 for all
-	refund  string        // its own id
-	of      *reconciled   // its redemption, if the list has it
+	back    int64         // refunded amount; 0 means all
+	refund  string        // the refund's own ID
+	of      *reconciled   // the refunded redemption, if in the file
 	refunds []*reconciled // of a redemption
 	at      wire.Time
-	tries   bool // whether it fails is known only once the others are back
-	noCode  bool // it failed since the code is not there
+	tries   bool // may succeed once other rows are restored
+	noCode  bool // failed because the code does not exist
 	cells   []string
 }
 
 type reconciliation struct {
 	Columns readColumns   `json:"columns"`
-	Order   string        `json:"order"` // in which rows are brought back
+	Order   string        `json:"order"` // describes the replay order
 	There   int           `json:"there"`
-	Skipped int           `json:"skipped"` // rows that are neither there nor missing
+	Skipped int           `json:"skipped"` // neither present nor missing
 	LeftOut []leftOut     `json:"left_out,omitempty"`
 	Rows    []*reconciled `json:"rows"`
 	Rest    string        `json:"rest,omitempty"` // the file with the rows that failed
 
 	header []string
-	all    []*reconciled // in the order in which they happened
+	all    []*reconciled // chronological
 }
 
 type leftOut struct {
@@ -71,10 +71,10 @@ const (
 
 const noRedemption = "its redemption could not be restored"
 
-// doneStates are what a row is when it was brought back.
+// doneStates maps a row's kind to its state once restored.
 var doneStates = map[string]string{kindRedemption: "redeemed", kindRefund: "refunded", kindCredits: "credited"}
 
-// reconcile compares a list with a restored directory, and brings back what is missing there.
+// reconcile replays rows that are missing from a restored directory.
 func (c *restoreCmd) reconcile(a *app) (err error) {
 	var out reconciliation
 	if err := out.read(c.Reconcile, c.Project); err != nil {
@@ -118,9 +118,8 @@ func (c *restoreCmd) reconcile(a *app) (err error) {
 	return errors.Join(out.keepRest(c.Reconcile), a.show(out, out.text), errPartly)
 }
 
-// look finds out which rows are missing.
 func (r *reconciliation) look(ctx context.Context, e *engine.Engine) error {
-	given, gains := givenBack{}, map[string]bool{} // cards and codes that get something back
+	given, gains := givenBack{}, map[string]bool{} // codes with a pending refund or credit
 	for _, row := range r.all {
 		if row.State == stateFailed {
 			continue
@@ -129,7 +128,8 @@ func (r *reconciliation) look(ctx context.Context, e *engine.Engine) error {
 			row.State, row.Reason, row.tries = stateFailed, noRedemption, true
 			continue
 		}
-		if row.of != nil && row.of.State == stateMissing { // what it is of is, too
+		// a missing redemption implies a missing refund
+		if row.of != nil && row.of.State == stateMissing {
 			if err := given.check(row); err != nil {
 				row.State, row.Reason = stateFailed, err.Error()
 				continue
@@ -169,7 +169,7 @@ func (r *reconciled) refuse(err error) {
 	r.State, r.Reason, r.tries, r.noCode = stateFailed, err.Error(), true, errors.Is(err, engine.ErrNoCode)
 }
 
-// list has all rows that are not simply there.
+// list selects the rows to report.
 func (r *reconciliation) list() {
 	r.Rows = []*reconciled{}
 	for _, row := range r.all {
@@ -179,7 +179,7 @@ func (r *reconciliation) list() {
 	}
 }
 
-// tellRefund makes a redemption a refund where that is all that is missing of it.
+// tellRefund reclassifies a redemption if only its refund is missing.
 func (r *reconciled) tellRefund(ctx context.Context, e *engine.Engine) error {
 	if r.Kind != kindRedemption || !r.use.RolledBack && r.use.GivenBack == 0 {
 		return nil
@@ -190,11 +190,10 @@ func (r *reconciled) tellRefund(ctx context.Context, e *engine.Engine) error {
 	if err == nil && !there {
 		r.Kind = kindRefund
 	}
-	return ctx.Err() // what else fails does so again, and is told then
+	return ctx.Err() // other errors recur and are reported later
 }
 
-// givenBack is what rows of refunds gave back of a redemption so far. One that is wrong is not among them, so that it takes
-// no other with it.
+// givenBack sums refunds per redemption. Invalid rows are excluded so that they do not fail others.
 type givenBack map[reference]int64
 
 func (g givenBack) name(row *reconciled) reference {
@@ -210,7 +209,7 @@ func (g givenBack) add(row *reconciled) {
 	}
 }
 
-// check finds a refund that is more than its redemption, which is only in the list.
+// check rejects refunds that exceed a redemption known only from the file.
 func (g givenBack) check(row *reconciled) error {
 	if took, sum := row.of.use.Credits, g[g.name(row)]+row.back; took > 0 && sum > took {
 		return fmt.Errorf("%d was refunded from a redemption of %d", sum, took)
@@ -231,7 +230,7 @@ func (r *reconciled) apply(ctx context.Context, e *engine.Engine, given givenBac
 	return e.Reconcile(ctx, &use, change)
 }
 
-// bringBack does so in rounds: what a card has for one redemption may have to come back from another one first.
+// bringBack replays rows in rounds, since a redemption may need funds from another's refund.
 func (r *reconciliation) bringBack(ctx context.Context, e *engine.Engine) error {
 	given := givenBack{}
 	for _, row := range r.all {
@@ -269,7 +268,7 @@ func (r *reconciliation) bringBack(ctx context.Context, e *engine.Engine) error 
 	return nil
 }
 
-// keepRest writes the rows that could not be brought back beside the list, each with its reason: a list of its own.
+// keepRest writes failed rows and their reasons to a .rest.csv file that can be reconciled again.
 func (r *reconciliation) keepRest(list string) error {
 	var text bytes.Buffer
 	w := csv.NewWriter(wire.NewCellWriter(&text))
@@ -326,7 +325,7 @@ func (r *reconciliation) count(state string) (n int) {
 	return n
 }
 
-// sayColumns tells what is read of the list before anything is written.
+// sayColumns prints the column mapping before any write.
 func (r *reconciliation) sayColumns(a *app) {
 	read, not := r.Columns.lines()
 	a.say("read: %s", read)

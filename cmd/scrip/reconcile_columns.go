@@ -9,11 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 )
 
-// knownColumn is something that a list may have of a redemption.
+// knownColumn is a supported input column.
 type knownColumn struct {
 	is    string
 	says  string // its name in the documentation
-	names string // under which files have it, without signs and in small letters
+	names string // accepted headers, lowercase without punctuation
 }
 
 var knownColumns = [...]knownColumn{
@@ -21,7 +21,7 @@ var knownColumns = [...]knownColumn{
 	{"order", "order_id", "order orderid ordernumber ordersourceid sourceid"},
 	{"key", "idempotency_key", "key idempotencykey"},
 	{"id", "redemption_id", "id redemptionid"},
-	{"of", "redemption", "redemption parentredemptionid"}, // of a refund; of a redemption: the one that stood for several
+	{"of", "redemption", "redemption parentredemptionid"}, // a refund's redemption, or a stacked redemption's parent
 	{"customer", "customer", "customer customersourceid customerid"},
 	{"total", "order_total", "orderamount ordertotal total"},
 	{"amount", "amount", "amount credits"},
@@ -45,7 +45,6 @@ func columnOf(name string) *knownColumn {
 	return nil
 }
 
-// readColumns says how the columns of a list were taken.
 type readColumns struct {
 	Read    []readColumn `json:"read"`
 	NotRead []string     `json:"not_read,omitempty"` // by their names in the file
@@ -77,7 +76,7 @@ func newColumns(header []string) (c readColumns) {
 	return c
 }
 
-// missing says which column a list cannot be without.
+// missing returns an error if a required column is absent.
 func (c *readColumns) missing() error {
 	has := func(columns ...string) bool {
 		return slices.ContainsFunc(columns, func(column string) bool { _, ok := c.at[column]; return ok })
@@ -91,7 +90,7 @@ func (c *readColumns) missing() error {
 	return nil
 }
 
-// lines say it to people: what was read, and what was not.
+// lines formats the mapped and ignored columns.
 func (c *readColumns) lines() (read, notRead string) {
 	var names []string
 	for _, column := range c.Read {
@@ -116,7 +115,7 @@ func (c *readColumns) notRead() string {
 	return fmt.Sprintf("%s. Other supported columns: %s", strings.Join(c.NotRead, ", "), strings.Join(others, ", "))
 }
 
-// cell is what a row has in a column. Files for spreadsheets have an apostrophe before some texts.
+// cell returns a column's value without spreadsheet escaping.
 func (c *readColumns) cell(cells []string, column string) string {
 	i, ok := c.at[column]
 	if !ok || i >= len(cells) {

@@ -16,16 +16,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The list of --reconcile is the shop's own, or an export of redemptions or of the ledgers of cards.
+// The --reconcile file is the shop's own record, or an export of redemptions or card ledgers.
 
-// Why rows are left out that are no mistakes.
+// Reasons for skipping valid rows.
 const (
 	wasRefused   = "were originally declined"
 	isNothing    = "have an amount of 0"
 	inLedger     = "are redemptions and refunds in a card ledger: restore them from the redemptions file"
 	isTwice      = "are duplicates"
 	isHistory    = "predate the migration and consumed nothing: record them again with past once the server is running"
-	rowsReadMost = 1 << 24 // a list is in memory whole
+	rowsReadMost = 1 << 24 // the whole file is held in memory
 )
 
 // read reads every row of the file.
@@ -81,21 +81,20 @@ func (r *reconciliation) read(path, project string) (err error) {
 	}
 }
 
-// knownList reads rows of one list.
 type knownList struct {
 	columns *readColumns
 	cells   []string
 	project string
 	rows    map[rowName]*reconciled
-	orders  map[reference]*reconciled // the first redemption of each
+	orders  map[reference]*reconciled // first redemption per code and order
 }
 
-// rowName is by what the same thing is known again in a list.
+// rowName identifies a row for deduplication.
 type rowName struct{ kind, code, id, order string }
 
 func (l *knownList) cell(column string) string { return l.columns.cell(l.cells, column) }
 
-// row reads a row, or says why it is left out.
+// row parses the current row, or returns a reason to skip it.
 func (l *knownList) row(line int) (row *reconciled, why string) {
 	state, kind := strings.ToUpper(l.cell("state")), strings.ToUpper(l.cell("object")+" "+l.cell("kind"))
 	row = &reconciled{Line: line, Code: l.cell("code"), Order: l.cell("order"), Kind: kindRedemption, cells: l.cells}
@@ -116,7 +115,7 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 	case state == wire.ResultFailure || state == "FAILED":
 		return nil, wasRefused
 	case is(wire.CreditsRedemption, wire.PointsRedemption, wire.CreditsRefund, wire.PointsRefund, wire.PointsExpired):
-		return nil, inLedger // neither order nor customer is there
+		return nil, inLedger // ledger rows lack the order and customer
 	case is("RETURN"):
 		row.Kind = kindRefund
 		row.fail("items were returned: submit the return once the server is running, so that discounts are recalculated")
@@ -149,8 +148,8 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 	return row, why
 }
 
-// isRedeemed reports the status of an order or a redemption that took place. Of a cancelled order only the shop knows whether its card
-// has the money back.
+// isRedeemed reports whether status implies a redemption. For a canceled order, only the shop can
+// tell whether the card was refunded.
 func isRedeemed(status string) bool {
 	switch strings.ToUpper(status) {
 	case "", wire.ResultSuccess, wire.StatusSucceeded, wire.StatusRolledBack, "PAID", "FULFILLED", "COMPLETED", "COMPLETE", "DONE", "REDEEMED", "USED", "CREATED", "PROCESSING", "SHIPPED", "DELIVERED",
@@ -160,8 +159,8 @@ func isRedeemed(status string) bool {
 	return false
 }
 
-// tellApart finds what the list has twice. A second redemption of a code for one order counts as the first where nothing says
-// that it is another one, and its money could be spent again: it is refused.
+// tellApart detects duplicates. A second redemption for the same code and order fails without
+// distinct IDs: treating it as a replay would leave its funds spendable.
 func (l *knownList) tellApart(row *reconciled) (why string) {
 	name := row.name()
 	if name == (rowName{}) {
@@ -187,7 +186,7 @@ func (l *knownList) tellApart(row *reconciled) (why string) {
 	return ""
 }
 
-// name is empty for a refund without an id: there may be several that are alike.
+// name is zero for a refund without an ID, since identical refunds can be legitimate.
 func (r *reconciled) name() rowName {
 	name := rowName{kind: r.Kind, code: r.Code}
 	switch r.Kind {
@@ -212,7 +211,7 @@ func (r *reconciled) fail(reason string) {
 	}
 }
 
-// amount reads a cell that is not negative. said tells 0 from an empty cell.
+// amount parses a non-negative amount and reports whether the cell was set.
 func (l *knownList) amount(row *reconciled, column string) (n int64, said bool) {
 	if n, said = l.signed(row, column); n < 0 {
 		row.fail(notAnAmount(l.cell(column)))
@@ -251,11 +250,11 @@ func (l *knownList) fillUse(row *reconciled) {
 	}
 }
 
-// fillRefund reads what was given back of a redemption: the amount, or all of it.
+// fillRefund parses a refund. An empty amount means a full refund.
 func (l *knownList) fillRefund(row *reconciled) (why string) {
 	row.use = engine.KnownRedemption{Key: l.cell("key"), ID: l.cell("id"), Code: row.Code, Order: row.Order, Project: l.project, BackOnly: true}
 	if of := l.cell("of"); of != "" || strings.HasPrefix(row.use.ID, coupon.PrefixRollback) {
-		row.use.ID, row.refund = of, row.use.ID // and id is that of the refund
+		row.use.ID, row.refund = of, row.use.ID // the id column identifies the refund
 	}
 	back, said := l.amount(row, "amount")
 	if said && back == 0 && row.State != stateFailed {
@@ -267,7 +266,7 @@ func (l *knownList) fillRefund(row *reconciled) (why string) {
 	return ""
 }
 
-// fillCredits reads what was put on a card, or taken off it.
+// fillCredits parses a balance adjustment.
 func (l *knownList) fillCredits(row *reconciled) (why string) {
 	row.credits = engine.KnownCredits{ID: l.cell("id"), Source: row.Order, Key: l.cell("key"), Code: row.Code, Currency: strings.ToUpper(l.cell("currency")),
 		Reason: l.cell("reason"), Project: l.project}

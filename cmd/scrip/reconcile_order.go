@@ -12,23 +12,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What happened did so in an order, and a list may have it the other way round, as exports do that begin with the newest. A
-// card that was spent, refunded and spent again has enough for that only in the right one. So rows are put into theirs:
+// Files may be in any order, but a card that was spent, refunded and spent again has enough funds
+// only in the right one. Rows are sorted:
 //
-//   - by their dates, each redemption with what was given back of it right behind it: no later one lacks that;
-//   - of rows at one moment, and where the list has no dates: first what was put on cards, since redemptions may have spent it;
-//     then redemptions, the one of which most came back first, as it leaves most to the others; then what was taken off by hand.
+//   - by date, with each redemption's refunds directly after it;
+//   - for equal or missing dates: top-ups, then redemptions (most refunded first), then manual
+//     deductions.
 //
-// If a card had enough for all of it as it happened, it has in this order, too. A card that pays as much as it can pays as much
-// as it did then.
+// If a card had enough funds originally, it does in this order too, and a card that pays as much as
+// it can pays the same amount.
 
-// reference is the id of a redemption, or else the order that it was for. nameless: the list has no id of it.
+// reference identifies a redemption by ID, or else by order. nameless means the file has no ID for
+// it.
 type reference struct {
 	code, id, order string
 	nameless        bool
 }
 
-// reference is how a row of a refund names its redemption.
 func (r *reconciled) reference() reference {
 	if r.use.ID != "" {
 		return reference{code: r.Code, id: r.use.ID}
@@ -36,7 +36,7 @@ func (r *reconciled) reference() reference {
 	return reference{code: r.Code, order: r.Order}
 }
 
-// references are all names by which rows of refunds may call a redemption.
+// references returns every key by which a refund can refer to r.
 func (r *reconciled) references() []reference {
 	names := []reference{{code: r.Code, order: r.Order}}
 	for _, id := range [...]string{r.use.ID, r.use.Stack} {
@@ -50,7 +50,7 @@ func (r *reconciled) references() []reference {
 	return names
 }
 
-// arrange puts the rows into the order in which they can have happened, and says by what.
+// arrange sorts the rows into replay order.
 func (r *reconciliation) arrange() {
 	r.readDates()
 	r.markOldest()
@@ -90,7 +90,7 @@ func (r *reconciliation) arrange() {
 	r.sumRefunds()
 }
 
-// sumRefunds tells each refund what all those of its redemption give back together.
+// sumRefunds sets each refund's total across its redemption.
 func (r *reconciliation) sumRefunds() {
 	sums := givenBack{}
 	for _, row := range r.all {
@@ -105,7 +105,7 @@ func (r *reconciliation) sumRefunds() {
 	}
 }
 
-// markOldest finds the oldest entry of each card's ledger, which may be what the card was sold with.
+// markOldest marks each card's oldest ledger entry, which may be its initial balance.
 func (r *reconciliation) markOldest() {
 	oldest := map[string]*reconciled{}
 	for _, row := range r.all {
@@ -119,7 +119,7 @@ func (r *reconciliation) markOldest() {
 	}
 }
 
-// readDates reads when each row happened. Rows without a date come last, but for what was put on cards: that comes first.
+// readDates parses row dates. Undated top-ups sort first, and other undated rows last.
 func (r *reconciliation) readDates() {
 	name := ""
 	for _, c := range r.Columns.Read {
@@ -166,7 +166,7 @@ func (r *reconciled) turn() int {
 	return 0
 }
 
-// returned is how much of a redemption came back.
+// returned returns the refunded amount, or math.MaxInt64 for a full refund.
 func (r *reconciled) returned() (sum int64) {
 	if r.use.RolledBack || r.Kind == kindRefund {
 		return math.MaxInt64

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// cart is what redeem and explain say about the purchase.
+// cart holds the purchase flags of redeem and explain.
 type cart struct {
 	Customer string      `help:"Customer source ID." placeholder:"ID"`
 	Amount   *minorUnits `help:"The order's amount in minor units: 1999 is 19.99 USD." placeholder:"N"`
@@ -29,7 +29,7 @@ type cart struct {
 	Email            string            `help:"Customer email address." placeholder:"ADDRESS"`
 }
 
-// order is nil where nothing is said of one.
+// order returns nil if no order flag is set.
 func (c *cart) order() (*wire.Order, error) {
 	if c.Amount == nil && c.Currency == "" && c.OrderID == "" && len(c.Item)+len(c.OrderMetadata) == 0 {
 		return nil, nil
@@ -56,7 +56,7 @@ func (c *cart) order() (*wire.Order, error) {
 	return order, nil
 }
 
-// metadataOf reads numbers, true and false as such.
+// metadataOf encodes values as JSON, inferring numbers and booleans.
 func metadataOf(values map[string]string) wire.Raw {
 	if len(values) == 0 {
 		return nil
@@ -75,7 +75,6 @@ func metadataOf(values map[string]string) wire.Raw {
 	return raw
 }
 
-// request is the body for one code.
 func (c *cart) request(code string) (*wire.RedeemRequest, error) {
 	order, err := c.order()
 	if err != nil {
@@ -133,7 +132,6 @@ func (c *redeemCmd) Run(a *app) error {
 	})
 }
 
-// keyOption passes a key on if there is one.
 func keyOption(key string) []client.Option {
 	if key == "" {
 		return nil
@@ -168,7 +166,6 @@ func showRedemption(t *table, r *wire.Redemption) {
 	t.field("Key", r.IdempotencyKey)
 }
 
-// showPoints prints what is spent of a loyalty card.
 func showPoints(t *table, c *wire.LoyaltyCard) {
 	if c != nil {
 		t.field("Points", c.Points.Or(0))

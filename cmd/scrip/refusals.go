@@ -22,7 +22,7 @@ type refusalsCmd struct {
 	Step     string `help:"With --counts, group by ${enum}. Defaults to the whole period." enum:"minute,hour,day," default:""`
 }
 
-// Run prints what the nodes refused: one by one from their memory, or counted.
+// Run lists or counts recent declines.
 func (c *refusalsCmd) Run(a *app) error {
 	since, err := c.check(time.Now())
 	if err != nil {
@@ -59,11 +59,10 @@ func (c *refusalsCmd) check(now time.Time) (since wire.Time, err error) {
 	return since, nil
 }
 
-// refusalList is the JSON of a list.
 type refusalList struct {
 	Refusals []wire.Refusal     `json:"refusals"`
 	Kept     *wire.RefusalsKept `json:"kept"`
-	// More says that older ones match and are kept.
+	// More reports that older matches are retained.
 	More bool `json:"more"`
 }
 
@@ -98,8 +97,8 @@ func (c *refusalsCmd) list(a *app, cl *client.Client, since wire.Time) error {
 	return a.show(out, func(t *table) { showRefusals(t, &out, campaignNames(a.ctx, cl)) })
 }
 
-// noSuchCampaign is the answer to a question of which nothing was found, since it names a campaign that is not there.
-// What is kept of a deleted one is found.
+// noSuchCampaign returns an error if the campaign does not exist. Call it only for empty results,
+// so a deleted campaign's data stays queryable.
 func noSuchCampaign(ctx context.Context, cl *client.Client, campaign string) error {
 	if campaign == "" {
 		return nil
@@ -110,7 +109,7 @@ func noSuchCampaign(ctx context.Context, cl *client.Client, campaign string) err
 	return nil
 }
 
-// campaignNames returns what says the name of a campaign, or its id where nobody can say the name.
+// campaignNames returns a caching name lookup that falls back to the ID.
 func campaignNames(ctx context.Context, cl *client.Client) func(id string) string {
 	known := map[string]string{"": ""}
 	return func(id string) string {
@@ -170,7 +169,7 @@ func (c *refusalsCmd) count(a *app, cl *client.Client, since wire.Time) error {
 	})
 }
 
-// missingNodes names the nodes whose refusals are not in the answer.
+// missingNodes prints the nodes that the result does not cover.
 func missingNodes(t *table, nodes []string) {
 	if len(nodes) > 0 {
 		t.field("Missing nodes", strings.Join(nodes, ", "))

@@ -53,16 +53,14 @@ func fateOf(reason string) string {
 
 var tellsLine = regexp.MustCompile(`^line [0-9]+: `)
 
-// rejectKindsMax is how many kinds of reasons are told; the file has all.
+// rejectKindsMax limits the reasons in the summary.
 const rejectKindsMax = 10
 
-// ofOneRow is what differs between two rows that were refused for the same reason: what stood in their cells,
-// and numbers.
+// ofOneRow matches the row-specific parts of a message: quoted values and numbers.
 var ofOneRow = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[0-9]+`)
 
-// kindsOfRejects counts the rows of a list of rejects by their reason, the most frequent first, with one of
-// them as an example. Many reasons have one key, so the sentence counts, too. A list that cannot be read gives
-// what was read: the file has it all.
+// kindsOfRejects groups rejects by error key and message, most frequent first, with an example of
+// each. It stops at a parse error.
 func kindsOfRejects(list io.Reader) (lines []string) {
 	type kind struct {
 		reason, example string

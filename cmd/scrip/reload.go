@@ -9,19 +9,17 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// liveSettings are those that a running server takes when it reads its settings again. The others count
-// from the next start: they are part of what was opened with them.
+// liveSettings lists the reloadable settings. Others require a restart.
 var liveSettings = []string{
 	"log-level", "stop-after", "shutdown-timeout", "ops-token", "trusted-proxies", "webhook-networks",
 	"mail-server", "mail-from", "mail-user", "mail-password", "mail-tls", "mail-hello",
 	"oidc-issuer", "oidc-client-id", "oidc-client-secret", "oidc-name", "oidc-roles", "oidc-groups-claim", "oidc-scopes",
 }
 
-// reload reads the arguments, the variables, the settings file, and the files that they name again, and
-// says in the log what came of it.
+// reload rereads the configuration and the files it references, and logs the result.
 func (s *server) reload(a *app) {
 	if s.tls != nil {
-		s.tls.certificate.Renew() // which says itself what it has found
+		s.tls.certificate.Renew() // logs its own result
 	}
 	if s.opsCert != nil {
 		s.opsCert.Renew()
@@ -40,7 +38,7 @@ func (s *server) reload(a *app) {
 	}
 }
 
-// readAgain takes what has changed and can be taken, all of it or nothing.
+// readAgain applies all changed reloadable settings, or none.
 func (s *server) readAgain(a *app) (taken, later []string, err error) {
 	l, err := newCommandLine(a)
 	if err != nil {
@@ -58,10 +56,11 @@ func (s *server) readAgain(a *app) (taken, later []string, err error) {
 		return nil, nil, err
 	}
 	before, flags := *s.settings, a.parsed.Selected().Flags
-	for i, flag := range next.Selected().Flags { // the same, in the same order
+	for i, flag := range next.Selected().Flags { // parallel to flags
 		switch {
 		case said[flag.Name] == s.said[flag.Name]:
-		case flag.Name == "ops-token" && l.grammar.Serve.OpsToken == "": // nobody opens the port by a mistake in the file
+		// a mistake in the file must not disable authentication
+		case flag.Name == "ops-token" && l.grammar.Serve.OpsToken == "":
 			later = append(later, flag.Name)
 		case slices.Contains(liveSettings, flag.Name):
 			flags[i].Target.Set(flag.Target)
@@ -80,7 +79,7 @@ func (s *server) readAgain(a *app) (taken, later []string, err error) {
 	return taken, later, nil
 }
 
-// needed explains why settings that fit together do not fit a server which takes only some of them.
+// needed names the deferred settings, which may explain why a partial reload is invalid.
 func needed(later []string) error {
 	if len(later) == 0 {
 		return nil
@@ -88,7 +87,7 @@ func needed(later []string) error {
 	return fmt.Errorf("a restart would also apply %s", strings.Join(later, ", "))
 }
 
-// take puts the live settings into effect, or none of them.
+// take applies the reloadable settings atomically.
 func (s *server) take() error {
 	if err := s.settings.check(); err != nil {
 		return err
@@ -112,7 +111,7 @@ func (s *server) take() error {
 	return nil
 }
 
-// saidBy returns what each setting of the command says. A secret says what is in its file.
+// saidBy returns each setting's value, with @FILE secrets resolved.
 func saidBy(ctx *kong.Context) (map[string]string, error) {
 	said := map[string]string{}
 	for _, flag := range ctx.Selected().Flags {

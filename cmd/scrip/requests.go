@@ -52,7 +52,7 @@ func (c *requestsListCmd) Run(a *app) error {
 	})
 }
 
-// oneRequest is what the verbs about a single request have in common.
+// oneRequest is shared by commands on a single approval request.
 type oneRequest struct {
 	connection
 	ID string `arg:"" help:"Approval request ID."`
@@ -93,10 +93,10 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 	})
 }
 
-// moneyMember is a member of JSON, at any depth of a change, whose number is money.
+// moneyMember matches monetary JSON fields at any depth.
 var moneyMember = regexp.MustCompile(`("(?:budget|balance|largest_card|releases\.(?:budget|card)_above|\w+_a_day|amount_off|\w*amount|\w*amount_limit)":)(\d+)`)
 
-// changedValue writes money as money: who releases must not take cents for euros.
+// changedValue formats amounts with their currency, so approvers do not misread minor units.
 func changedValue(field string, value []byte, currency string) string {
 	name := strconv.Quote(field) + ":"
 	written := moneyMember.ReplaceAllStringFunc(name+string(value), func(member string) string {
@@ -146,7 +146,7 @@ func (c *requestsWithdrawCmd) Run(a *app) error {
 	})
 }
 
-// withKeyThatDecides says which key would not have been refused.
+// withKeyThatDecides explains which keys can approve, if err is forbidden.
 func withKeyThatDecides(r *wire.Request, err error) (*wire.Request, error) {
 	if answer := (*wire.Error)(nil); errors.As(err, &answer) && answer.Key == wire.KeyForbidden {
 		err = fmt.Errorf("%w\nTo approve or decline, use a key with the role ADMIN that belongs to an owner or admin other than the requester", err)
@@ -154,7 +154,7 @@ func withKeyThatDecides(r *wire.Request, err error) (*wire.Request, error) {
 	return r, err
 }
 
-// withWayToAsk says how a change goes on that needs a second person.
+// withWayToAsk adds the next step to approval errors.
 func withWayToAsk(err error) error {
 	if id := client.Requested(err); id != "" {
 		return fmt.Errorf("%w Check its status with: scrip requests show %s", err, id)

@@ -30,10 +30,9 @@ type restoreCmd struct {
 	bucketSettings
 }
 
-// Run makes a data directory and says which instant it stands at: what was
-// acknowledged after that is not in it (P2), but for erasures: customers on the
-// backup's list or on one of those given are forgotten again at its first start.
-// Its server keys are those of the backup.
+// Run restores a data directory, including its API keys, and prints the restore point. Later writes
+// are lost (P2), except erasures: those on the backup's list or a supplied one are reapplied at the
+// first start.
 func (c *restoreCmd) Run(a *app) error {
 	if c.From == "" && c.Reconcile == "" {
 		return usage(errors.New("--from must name a backup"))
@@ -63,7 +62,7 @@ func (c *restoreCmd) list(a *app) error {
 	return a.show(spans, func(t *table) { showSpans(t, spans) })
 }
 
-// showSpans says which moments can be restored, and of which cluster where there are several.
+// showSpans prints the restorable time ranges, by cluster if there are several.
 func showSpans(t *table, spans []engine.BackupSpan) {
 	several := slices.ContainsFunc(spans, func(s engine.BackupSpan) bool { return s.Cluster != spans[0].Cluster })
 	if !several {
@@ -80,7 +79,8 @@ func showSpans(t *table, spans []engine.BackupSpan) {
 	}
 }
 
-// onRoom says before hours are spent that the disk is too small to go on with. A restore that is only to be read needs no more.
+// onRoom checks disk space before a long restore. A shortage only warns unless reconciling, since
+// reads need no headroom.
 func (c *restoreCmd) onRoom(a *app, free, takes uint64) error {
 	if free >= takes+uint64(c.DiskLow) {
 		return nil

@@ -29,10 +29,10 @@ import (
 
 type serveCmd struct{ serverSettings }
 
-// server is everything that runs, in the order in which it was opened.
+// server holds the running components.
 type server struct {
 	settings *serverSettings
-	said     map[string]string // by the settings in effect: see reload.go
+	said     map[string]string // settings in effect, compared on reload
 	log      *slog.Logger
 	level    slog.LevelVar
 	webhooks *webhooks.Sender
@@ -43,18 +43,17 @@ type server struct {
 	tls      *secured // nil: no TLS
 	opsLn    net.Listener
 	opsCert  *certfiles.Pair        // nil: no TLS
-	opsCA    *certfiles.Authorities // nil: operators need no certificate
-	early    []*early               // answer on the addresses of the API until it does
-	failed   chan error             // a listener that ended by itself
+	opsCA    *certfiles.Authorities // nil: no client certificate required
+	early    []*early               // serve the API listeners during startup
+	failed   chan error             // unexpected listener exits
 	serving  bool
 	key      credentials
-	memory   machine.Memory // that this process may take
+	memory   machine.Memory // available to this process
 
 	stopTracing func() // nil if tracing is off
 }
 
-// Run serves until a signal, then stops cleanly: no new changes, an answer to
-// every request under way, everything closed in reverse order.
+// Run serves until signaled, then drains requests and shuts down.
 func (c *serveCmd) Run(a *app) (err error) {
 	if err := c.check(); err != nil {
 		return err
@@ -109,8 +108,8 @@ func (c *serveCmd) Run(a *app) (err error) {
 	}
 }
 
-// open takes its addresses first: see listenFirst. A port that is taken ends it, but where there is data
-// that is opened before: another process on it is the answer that helps.
+// open binds the ports (see listenFirst) and opens the engine. A standalone server with data defers
+// a bind error, since a locked directory is the more useful diagnosis.
 func (s *server) open(ctx context.Context) (err error) {
 	reg := prometheus.NewRegistry()
 	reg.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
@@ -154,8 +153,8 @@ func (s *server) open(ctx context.Context) (err error) {
 	return s.recordAddresses()
 }
 
-// openEngine opens the data directory, and makes a new one with its first key. The
-// key is empty for a directory whose credentials are kept elsewhere. waits is told what the start waits for; it may be nil.
+// openEngine opens or initializes the data directory. The key is empty if credentials are stored
+// elsewhere. waits, if non-nil, receives reasons for startup delays.
 func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sender *webhooks.Sender, log *slog.Logger, reg prometheus.Registerer, waits func(why string)) (_ *engine.Engine, _ credentials, err error) {
 	defer func() { err = withAccess(err, s.Data) }()
 	if err := placeDemo(s.Data); err != nil {
@@ -186,7 +185,7 @@ func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sen
 		return nil, key, err
 	}
 	if drawn, ok := e.FirstKey(); ok && key.AppID == "" {
-		// Something else was in the directory, so that it did not look new.
+		// Stray files kept firstCredentials from treating the directory as new.
 		key.AppID, key.AppToken = drawn.AppID, drawn.AppToken
 		if err := saveCredentials(s.Data, key, os.Rename); err != nil {
 			return nil, key, errors.Join(err, e.Close())
@@ -204,8 +203,8 @@ func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sen
 	return e, key, nil
 }
 
-// recordAddresses writes where the server is for the other verbs: the port may
-// be the system's choice, and may be another than at the last start.
+// recordAddresses saves the listen addresses for other commands, since ports can change between
+// starts.
 func (s *server) recordAddresses() error {
 	if s.key.AppID == "" && s.key.OpsToken == "" && s.settings.ClusterAddr == "" {
 		return nil // a directory whose key is kept elsewhere
@@ -215,14 +214,14 @@ func (s *server) recordAddresses() error {
 		s.key.OpsURL = "https" + strings.TrimPrefix(s.key.OpsURL, "http")
 	}
 	err := saveCredentials(s.settings.Data, s.key, os.Rename)
-	if diskspace.IsFull(err) { // the file is as it was: other verbs need --server until there is room
+	if diskspace.IsFull(err) { // the file is unchanged; other commands may need --server
 		s.log.Warn("the disk is full: cannot save the server addresses for other commands", "error", err)
 		return nil
 	}
 	return err
 }
 
-// reachable is the address for programs of this machine.
+// reachable returns a URL for addr that local clients can dial.
 func reachable(addr net.Addr) string {
 	host, port, err := net.SplitHostPort(addr.String())
 	if ip := net.ParseIP(host); err == nil && ip.IsUnspecified() {
@@ -231,8 +230,7 @@ func reachable(addr net.Addr) string {
 	return "http://" + addr.String()
 }
 
-// start serves in the background. A listener that ends by itself ends the
-// process: half a server is worse than none.
+// start serves in the background. Any listener failure ends the process.
 func (s *server) start() error {
 	if err := s.stopEarly(); err != nil {
 		return err
@@ -246,14 +244,14 @@ func (s *server) start() error {
 		go func() { s.failed <- s.api.ServeTLS(s.tls.ln, s.tls.certificate) }()
 		s.log.Info("serving TLS", "https_addr", s.tls.ln.Addr().String())
 	}
-	s.ops.Operate(s.engine) // ready only now: whoever asks /readyz sends requests next
-	go debug.FreeOSMemory() // the system gets back what only loading needed
+	s.ops.Operate(s.engine) // report ready only once the API is serving
+	go debug.FreeOSMemory() // release memory used for loading
 	s.log.Info("serving", "version", version, "data", s.settings.Data,
 		"http_addr", s.apiLn.Addr().String(), "ops_addr", s.opsLn.Addr().String(), "memory", s.memory.String())
 	return nil
 }
 
-// leave goes on serving until load balancers have noticed that this server stops.
+// leave keeps serving for StopAfter, so load balancers notice the shutdown.
 func (s *server) leave() error {
 	if s.settings.StopAfter == 0 {
 		return nil
@@ -274,12 +272,11 @@ func (s *server) leave() error {
 	}
 }
 
-// endOfConnections is for clients that are told of the end of their connection, when nothing is served
-// any more.
+// endOfConnections is the timeout for closing connections after draining.
 const endOfConnections = time.Second
 
-// close stops what was opened, in reverse order, but for the addresses: clients and probes get an answer to
-// the end. It may be called whatever was opened.
+// close stops components in reverse order, but listeners last, so clients and probes get responses
+// throughout. It is safe after a partial open.
 func (s *server) close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), s.settings.ShutdownTimeout)
 	defer cancel()
@@ -303,11 +300,11 @@ func (s *server) close() error {
 	}
 	for _, ln := range []net.Listener{s.apiLn, s.opsLn} {
 		if ln != nil {
-			_ = ln.Close() // most often closed by the server already
+			_ = ln.Close() // usually closed already
 		}
 	}
 	if s.tls != nil {
-		_ = s.tls.ln.Close() // the same
+		_ = s.tls.ln.Close() // usually closed already
 	}
 	if s.stopTracing != nil {
 		s.stopTracing()

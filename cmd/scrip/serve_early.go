@@ -16,9 +16,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// listenFirst takes all addresses before the directory is opened. A node that joined and then found a port
-// taken would be a voter that is dead. Who asks a server that is alone need not know that it starts, if that
-// takes a moment: the request waits in the socket.
+// listenFirst binds all ports before opening the directory. A node that joined and then failed to
+// bind would be a dead voter. On a standalone server, requests wait in the backlog during a short
+// startup.
 func (s *server) listenFirst() (err error) {
 	if s.apiLn, err = listenAPI(s.settings); err != nil {
 		return err
@@ -34,7 +34,7 @@ func (s *server) listenFirst() (err error) {
 	}
 	patience := earlyPatience
 	if s.settings.ClusterAddr != "" {
-		patience = 0 // another node answers at once
+		patience = 0 // let clients fail over immediately
 	}
 	s.early = append(s.early, answerEarly(s.apiLn, nil, patience))
 	if s.tls != nil {
@@ -60,15 +60,15 @@ func listenOps(s *serverSettings) (net.Listener, error) {
 }
 
 const (
-	// earlyConnections are answered at once each, so that more than a few are rare.
+	// earlyConnections is generous, since each gets an immediate response.
 	earlyConnections = 256
-	earlyTimeout     = 5 * time.Second // for a request, which is not read to its end
-	earlyEnd         = time.Second     // for the answers under way when the API begins
-	earlyPatience    = 3 * time.Second // in which most servers that are alone have started
+	earlyTimeout     = 5 * time.Second // per request
+	earlyEnd         = time.Second     // grace period at handover to the API
+	earlyPatience    = 3 * time.Second // covers most standalone startups
 )
 
-// early answers on a listener of the API while the node starts, which may take minutes: a client
-// that got no answer would wait, instead of asking another node.
+// early responds with 503 during startup, which can take minutes, so that clients fail over instead
+// of waiting.
 type early struct {
 	http  *http.Server
 	ln    lent
@@ -76,13 +76,13 @@ type early struct {
 	ended chan struct{}
 }
 
-// lent is a listener that outlives the server which accepts from it.
+// lent is a listener that outlives the server using it.
 type lent struct{ *net.TCPListener }
 
-// Close ends Accept, and leaves the address taken.
+// Close interrupts Accept but keeps the port bound.
 func (l lent) Close() error { return l.SetDeadline(time.Unix(1, 0)) }
 
-// answerEarly begins to answer after a while; with TLS if secure is given.
+// answerEarly starts serving after a delay, with TLS if secure is non-nil.
 func answerEarly(ln net.Listener, secure *tls.Config, after time.Duration) *early {
 	e := &early{ln: lent{ln.(*net.TCPListener)}, over: make(chan struct{}), ended: make(chan struct{})}
 	e.http = &http.Server{
@@ -100,7 +100,7 @@ func answerEarly(ln net.Listener, secure *tls.Config, after time.Duration) *earl
 		defer wait.Stop()
 		select {
 		case <-wait.C:
-			_ = e.http.Serve(from) // it ends only by stop
+			_ = e.http.Serve(from) // returns only on stop
 		case <-e.over:
 		}
 	}()
@@ -112,10 +112,10 @@ func sayStarting(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Retry-After", httpapi.RetryAfter(&said))
 	w.WriteHeader(said.Code)
-	_, _ = w.Write(said.AppendJSON(nil)) // a client without an answer asks again
+	_, _ = w.Write(said.AppendJSON(nil)) // the client retries on failure
 }
 
-// atMost closes connections beyond a number (P10).
+// atMost returns a ConnState hook that limits open connections (P10).
 func atMost(most int64) func(net.Conn, http.ConnState) {
 	var open atomic.Int64
 	return func(c net.Conn, now http.ConnState) {
@@ -130,19 +130,18 @@ func atMost(most int64) func(net.Conn, http.ConnState) {
 	}
 }
 
-// stop leaves the listener to the API.
+// stop releases the listener for the API.
 func (e *early) stop() error {
 	close(e.over)
 	ctx, cancel := context.WithTimeout(context.Background(), earlyEnd)
 	defer cancel()
 	if err := e.http.Shutdown(ctx); err != nil {
-		_ = e.http.Close() // whoever has sent no request until now
+		_ = e.http.Close() // drop connections that sent no request
 	}
 	<-e.ended
 	return e.ln.SetDeadline(time.Time{})
 }
 
-// stopEarly stops all of them at once.
 func (s *server) stopEarly() error {
 	errs := make([]error, len(s.early))
 	var over sync.WaitGroup

@@ -8,13 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 )
 
-// secured is the address of the API with TLS.
 type secured struct {
 	ln          net.Listener
 	certificate *certfiles.Pair
 }
 
-// listenTLS opens the address, if the settings name one.
+// listenTLS returns nil unless --https-addr is set.
 func listenTLS(s *serverSettings, log *slog.Logger) (*secured, error) {
 	if s.HTTPSAddr == "" {
 		return nil, nil
@@ -30,7 +29,7 @@ func listenTLS(s *serverSettings, log *slog.Logger) (*secured, error) {
 	return &secured{ln, certificate}, nil
 }
 
-// secureOps has the operators' port speak TLS, and ask for certificates, if the settings want that.
+// secureOps enables TLS and client authentication on the ops port, if configured.
 func (s *server) secureOps() (err error) {
 	if s.settings.OpsCert == "" {
 		return nil

@@ -12,9 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// serverSettings are the settings of serve, and of init and config show, which
-// work with the same. Each is a flag, a SCRIP_ variable and a key of the
-// configuration file with one name.
+// serverSettings is shared by serve, init and config show. Each field is a flag, a SCRIP_ variable
+// and a configuration key.
 type serverSettings struct {
 	Data            string        `help:"Data directory. Only one process can use it at a time." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
 	HTTPAddr        string        `name:"http-addr" help:"Listen address of the public API." default:"127.0.0.1:8080" placeholder:"HOST:PORT" env:"SCRIP_HTTP_ADDR"`
@@ -62,7 +61,7 @@ type serverSettings struct {
 	Demo bool `help:"Seed a new data directory with three weeks of demo data, and print a curl command that redeems a code." env:"SCRIP_DEMO"`
 }
 
-// check finds what kong's types cannot.
+// check validates constraints that kong cannot express.
 func (s *serverSettings) check() error {
 	var errs []error
 	if s.Data == "" {
@@ -97,7 +96,7 @@ func (s *serverSettings) check() error {
 	return usage(errors.Join(errs...))
 }
 
-// connection says how a verb reaches a server.
+// connection holds the flags for reaching the API.
 type connection struct {
 	Server   string        `help:"Server URL, or comma-separated node URLs. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8080." placeholder:"URL" env:"SCRIP_SERVER"`
 	AppID    string        `name:"app-id" help:"API key ID. Defaults to the key in DATA/credentials.json." env:"SCRIP_APP_ID"`
@@ -106,10 +105,10 @@ type connection struct {
 	Timeout  time.Duration `help:"Total timeout, including retries. If set explicitly, it also applies to waiting for an unavailable server or for a job, which continues on the server." default:"30s" env:"SCRIP_TIMEOUT"`
 }
 
-// autoToken as --ops-token stands for the one in the credentials file.
+// autoToken makes --ops-token use the credentials file.
 const autoToken = "auto"
 
-// opsConnection says how a verb reaches a server's ops address.
+// opsConnection holds the flags for reaching the ops port.
 type opsConnection struct {
 	Ops  string `help:"Ops URL. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
 	Data string `help:"Server data directory to read the ops URL from." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
@@ -117,14 +116,13 @@ type opsConnection struct {
 	opsProof
 }
 
-// opsProof is what a verb shows at the ops address.
 type opsProof struct {
 	OpsToken      secret `name:"ops-token" help:"Ops token, as @FILE. Defaults to the one in DATA/credentials.json." placeholder:"@FILE" env:"SCRIP_OPS_TOKEN"`
 	OpsClientCert string `name:"ops-client-cert" help:"PEM client certificate, if the ops port requires one." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CERT"`
 	OpsClientKey  string `name:"ops-client-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_KEY"`
 }
 
-// secret is a token, or @ and the name of a file that has it. It prints as ***.
+// secret is a literal token or @FILE. Literals print as ***.
 type secret string
 
 func (s secret) String() string {
@@ -140,7 +138,7 @@ func (s secret) isFile() bool { return strings.HasPrefix(string(s), "@") }
 // secretBytesMax bounds a token's file; ours have some fifty characters.
 const secretBytesMax = 4096
 
-// reveal reads the file, if it is one. flag is the setting's name.
+// reveal returns the value, reading @FILE if needed. flag is used in errors.
 func (s secret) reveal(flag string) (string, error) {
 	if !s.isFile() {
 		return string(s), nil
@@ -160,14 +158,13 @@ func (s secret) reveal(flag string) (string, error) {
 // byteSize is a number of bytes, written as 512MiB, 12GiB or 1000000.
 type byteSize uint64
 
-// sizeUnits in the order in which a size is printed.
+// sizeUnits is ordered largest first.
 var sizeUnits = [...]struct {
 	name  string
 	bytes uint64
 }{{"TiB", 1 << 40}, {"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}, {"B", 1}}
 
-// UnmarshalText reads a size. Decimal units are not accepted: a reader could not
-// tell which kind was meant.
+// UnmarshalText parses a size. Decimal units are rejected as ambiguous.
 func (b *byteSize) UnmarshalText(text []byte) error {
 	number, factor := string(text), uint64(1)
 	for _, u := range sizeUnits {
@@ -187,7 +184,7 @@ func (b *byteSize) UnmarshalText(text []byte) error {
 // budgetSize is a size, or auto, which is the zero value.
 type budgetSize byteSize
 
-// budgetLeast has room for an empty data directory and some codes.
+// budgetLeast fits an empty data directory and a few codes.
 const budgetLeast = 1 << 20
 
 // UnmarshalText reads a size that is enough for an empty data directory, or auto.
@@ -222,7 +219,7 @@ func (b byteSize) String() string {
 	return "0"
 }
 
-// readBounded reads a small file whole, and refuses a larger one.
+// readBounded reads a file of at most bytesMax bytes.
 func readBounded(path string, bytesMax int64) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {

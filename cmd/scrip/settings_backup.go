@@ -8,14 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// backupSettings are those of the backup that a server keeps.
+// backupSettings configures continuous backup.
 type backupSettings struct {
 	BackupTo   string        `name:"backup-to" help:"Continuous backup destination: a directory on another disk, or s3://BUCKET/PREFIX. It lags by a few seconds; restore any point with scrip restore --to. Use none to stop an existing backup." placeholder:"LOCATION" env:"SCRIP_BACKUP_TO"`
 	BackupKeep time.Duration `name:"backup-keep" help:"Retention period for point-in-time recovery." default:"168h" env:"SCRIP_BACKUP_KEEP"`
 	bucketSettings
 }
 
-// bucketSettings say how a bucket is reached. Its keys come from the usual variables and files of AWS.
+// bucketSettings configures S3. Credentials come from the standard AWS variables and files.
 type bucketSettings struct {
 	S3Endpoint  string `name:"s3-endpoint" help:"S3-compatible endpoint. Defaults to AWS_ENDPOINT_URL_S3, then AWS_ENDPOINT_URL, then Amazon S3." placeholder:"URL" env:"SCRIP_S3_ENDPOINT"`
 	S3Region    string `name:"s3-region" help:"S3 region. Defaults to AWS_REGION, then AWS_DEFAULT_REGION, then the region reported by the endpoint." env:"SCRIP_S3_REGION"`
@@ -34,7 +34,7 @@ func (s *backupSettings) config() engine.BackupConfig {
 	return c
 }
 
-// noBackup as --backup-to ends the backup that was kept. A directory of that name is ./none.
+// noBackup is the --backup-to value that disables backup. Use ./none for a directory of that name.
 const noBackup = "none"
 
 func (s *backupSettings) check() error {

@@ -11,10 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// addressList is a list of host:port with commas between them.
+// addressList is a comma-separated list of host:port.
 type addressList []string
 
-// UnmarshalText reads the list. An empty text is an empty list.
+// UnmarshalText parses the list, which may be empty.
 func (l *addressList) UnmarshalText(text []byte) error {
 	*l = nil
 	for _, one := range strings.Split(string(text), ",") {
@@ -37,7 +37,6 @@ const (
 	electionTimeoutMax = 5 * time.Second
 )
 
-// checkCluster finds settings of a cluster that do not fit together.
 func (s *serverSettings) checkCluster() error {
 	if s.ClusterAddr == "" {
 		others := []string{s.NodeID, s.Advertise, s.Join.String(), s.ClusterCA, s.ClusterCert, s.ClusterKey}
@@ -62,7 +61,7 @@ func (s *serverSettings) checkCluster() error {
 	return errors.Join(errs...)
 }
 
-// cluster is nil for a server that is alone.
+// cluster returns nil for a standalone server.
 func (s *serverSettings) cluster() *engine.Cluster {
 	if s.ClusterAddr == "" {
 		return nil
@@ -73,7 +72,7 @@ func (s *serverSettings) cluster() *engine.Cluster {
 	}
 }
 
-// heartbeatTimeout is 0 for a server that is alone: nobody is to notice that it is silent.
+// heartbeatTimeout returns 0 for a standalone server, which needs no failure detection.
 func (s *serverSettings) heartbeatTimeout() time.Duration {
 	if s.ClusterAddr == "" {
 		return 0

@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/mails"
 )
 
-// mailSettings say how mails leave the server.
 type mailSettings struct {
 	MailServer   string `name:"mail-server" help:"SMTP server for invitations, password resets and customer emails." placeholder:"HOST:PORT" env:"SCRIP_MAIL_SERVER"`
 	MailFrom     string `name:"mail-from" help:"Sender address, such as Shop <codes@shop.example>." placeholder:"SENDER" env:"SCRIP_MAIL_FROM"`
@@ -21,7 +20,6 @@ type mailSettings struct {
 	MailHello    string `name:"mail-hello" help:"Host name for the SMTP greeting (EHLO). Defaults to the host of --public-url." placeholder:"HOST" env:"SCRIP_MAIL_HELLO"`
 }
 
-// check finds settings of mails that do not fit together.
 func (s *mailSettings) check(publicURL string) error {
 	if s.MailServer == "" {
 		if s.MailFrom != "" || s.MailUser != "" || s.MailPassword != "" || s.MailHello != "" {
@@ -35,7 +33,7 @@ func (s *mailSettings) check(publicURL string) error {
 	return nil
 }
 
-// mailer is nil for a server without a mail server.
+// mailer returns nil if SMTP is not configured.
 func (s *mailSettings) mailer(publicURL string) (engine.Mailer, error) {
 	if s.MailServer == "" {
 		return nil, nil
@@ -46,13 +44,13 @@ func (s *mailSettings) mailer(publicURL string) (engine.Mailer, error) {
 	}
 	sender, err := mails.NewSMTP(mails.Server{Addr: s.MailServer, From: s.MailFrom, User: s.MailUser, Password: password, TLS: s.MailTLS,
 		Hello: cmp.Or(s.MailHello, greeting(publicURL))})
-	if err != nil { // a nil *SMTP would be a Mailer
+	if err != nil { // avoid a typed nil Mailer
 		return nil, err
 	}
 	return sender, nil
 }
 
-// greeting is the host of an address as a mail server wants to hear it: an IP stands in brackets (RFC 5321, 4.1.3).
+// greeting returns the EHLO name for a URL, with IP addresses in brackets (RFC 5321, 4.1.3).
 func greeting(publicURL string) string {
 	u, err := url.Parse(publicURL)
 	if err != nil {
@@ -68,7 +66,7 @@ func greeting(publicURL string) string {
 	}
 }
 
-// showsMails: a demo shows mails in the console, if nobody on another machine can read them there.
+// showsMails reports whether the console displays emails, as it does for a loopback-only demo.
 func (s *serverSettings) showsMails() bool {
 	if !s.Demo || s.MailServer != "" || s.HTTPSAddr != "" {
 		return false

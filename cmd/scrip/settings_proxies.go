@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// proxyList is a list of networks with commas between them. An address is a network of one.
+// proxyList is a comma-separated list of networks or single addresses.
 type proxyList []netip.Prefix
 
-// UnmarshalText reads the list. An empty text is an empty list.
+// UnmarshalText parses the list, which may be empty.
 func (l *proxyList) UnmarshalText(text []byte) error {
 	*l = nil
 	for _, one := range strings.Split(string(text), ",") {

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/staff"
 )
 
-// signInSettings name the identity provider by which people sign in.
+// signInSettings configures single sign-on.
 type signInSettings struct {
 	OIDCIssuer       string     `name:"oidc-issuer" help:"OpenID Connect issuer URL for console single sign-on." placeholder:"URL" env:"SCRIP_OIDC_ISSUER"`
 	OIDCClientID     string     `name:"oidc-client-id" help:"OIDC client ID." env:"SCRIP_OIDC_CLIENT_ID"`
@@ -22,17 +22,16 @@ type signInSettings struct {
 	OIDCScopes       string     `name:"oidc-scopes" help:"Comma-separated scopes to request in addition to openid." default:"email,profile" env:"SCRIP_OIDC_SCOPES"`
 }
 
-// groupRoles has a role for each group.
 type groupRoles map[string]staff.Role
 
-// UnmarshalText reads the list. An empty text is an empty list.
+// UnmarshalText parses GROUP=ROLE pairs, if any.
 func (g *groupRoles) UnmarshalText(text []byte) error {
 	*g = groupRoles{}
 	for one := range strings.SplitSeq(string(text), ",") {
 		if one = strings.TrimSpace(one); one == "" {
 			continue
 		}
-		at := strings.LastIndexByte(one, '=') // a group may be a name with such signs
+		at := strings.LastIndexByte(one, '=') // group names may contain '='
 		if at < 1 {
 			return fmt.Errorf("%q is not of the form GROUP=ROLE", one)
 		}
@@ -54,7 +53,6 @@ func (g groupRoles) String() string {
 	return strings.Join(all, ",")
 }
 
-// check finds settings of the provider that do not fit together.
 func (s *signInSettings) check(publicURL string) error {
 	u, err := url.Parse(s.OIDCIssuer)
 	switch {
@@ -74,7 +72,7 @@ func (s *signInSettings) check(publicURL string) error {
 	return nil
 }
 
-// provider is nil for a server without one.
+// provider returns nil if single sign-on is not configured.
 func (s *signInSettings) provider(publicURL string) (*httpapi.Provider, error) {
 	if s.OIDCIssuer == "" {
 		return nil, nil

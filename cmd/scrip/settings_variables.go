@@ -9,11 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// variablePrefix begins the names of Scrip's variables.
 const variablePrefix = "SCRIP_"
 
-// warnOfVariables names variables that look like settings and are none: a server that was given
-// SCRIP_MEMORY_BUDGT runs with the default.
+// warnOfVariables warns of misspelled variables such as SCRIP_MEMORY_BUDGT, which would be silently
+// ignored.
 func (a *app) warnOfVariables(model *kong.Application, environment []string) {
 	known := variablesOf(model.Node)
 	for _, entry := range environment {

@@ -36,8 +36,8 @@ func (c *staffLinkCmd) Run(a *app) error {
 	})
 }
 
-// welcomeAddress is the page on which somebody sets a password. The token is behind the #, so
-// that no log of a proxy has it.
+// welcomeAddress returns the set-password URL. The token is in the fragment to keep it out of proxy
+// logs.
 func welcomeAddress(server, token string) string {
 	if server == "" {
 		server = defaultURL

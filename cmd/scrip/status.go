@@ -13,8 +13,7 @@ import (
 
 type statusCmd struct{ opsConnection }
 
-// Run prints what the ops address says. A server that is not ready is told with
-// its reasons and exit code 7.
+// Run prints the server's status, and exits with code 7 if it is not ready.
 func (c *statusCmd) Run(a *app) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
@@ -107,7 +106,7 @@ func yesNo(b bool) string {
 	return "no"
 }
 
-// rounded prints bytes in the largest unit of which there is at least one.
+// rounded formats n in the largest unit that fits, rounding down.
 func rounded(n uint64) string {
 	for _, u := range sizeUnits {
 		if n >= u.bytes {

@@ -7,11 +7,9 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// unversioned is the version of a program about which nobody said anything.
 const unversioned = "dev"
 
-// versionOf is what the linker was told, or else what Go notes by itself: the version that
-// `go install` was asked for, or the commit that was built.
+// versionOf returns the linker-set version, else the module version, else the commit.
 func versionOf(linked string, info *debug.BuildInfo) string {
 	if linked != unversioned || info == nil {
 		return linked
@@ -28,10 +26,9 @@ func versionOf(linked string, info *debug.BuildInfo) string {
 	return linked
 }
 
-// versionFlag is for whoever asks every program with --version.
 type versionFlag bool
 
-// BeforeReset ends the program before a command is asked for.
+// BeforeReset prints the version and exits before kong requires a command.
 func (versionFlag) BeforeReset(a *app, parser *kong.Kong) error {
 	if err := new(versionCmd).Run(a); err != nil {
 		return err

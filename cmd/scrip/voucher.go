@@ -18,11 +18,10 @@ type voucherCmd struct {
 	Events int    `help:"Maximum number of timeline events." default:"100" placeholder:"N"`
 }
 
-// voucherState is the voucher and what happened to it.
 type voucherState struct {
 	Voucher  *wire.Voucher `json:"voucher"`
-	Timeline []wire.Event  `json:"timeline"` // nil: the server cannot tell now
-	// More says that the timeline goes on.
+	Timeline []wire.Event  `json:"timeline"` // nil if unavailable
+	// More reports that the timeline is truncated.
 	More bool `json:"more"`
 }
 
@@ -65,7 +64,7 @@ func (c *voucherCmd) Run(a *app) error {
 	return err
 }
 
-// tell reads the timeline. With an error there is none.
+// tell loads the timeline, leaving it nil on error.
 func (c *voucherCmd) tell(ctx context.Context, cl *client.Client, out *voucherState) error {
 	read := func(p client.Page) (*wire.List[wire.Event], error) { return cl.Timeline(ctx, c.Code, p) }
 	for e, err := range client.Each(client.Page{Limit: min(max(c.Events, 1), 100)}, read) {
@@ -81,8 +80,7 @@ func (c *voucherCmd) tell(ctx context.Context, cl *client.Client, out *voucherSt
 	return nil
 }
 
-// closedCampaign says why nobody can redeem the codes of a campaign, whatever they say themselves; "" where
-// they can be redeemed.
+// closedCampaign returns why v's campaign blocks redemption, or "".
 func closedCampaign(ctx context.Context, cl *client.Client, v *wire.Voucher) (string, error) {
 	if v.CampaignID == "" {
 		return "", nil
@@ -97,7 +95,7 @@ func closedCampaign(ctx context.Context, cl *client.Client, v *wire.Voucher) (st
 	return closedBy(m), nil
 }
 
-// closedBy says why nobody can redeem a code of a campaign now; "" where its dates and its switch allow it.
+// closedBy returns why m is currently inactive, or "".
 func closedBy(m *wire.Campaign) string {
 	now := wire.Time(time.Now().UnixMilli())
 	switch {
@@ -140,7 +138,6 @@ func showVoucher(t *table, v *wire.Voucher, currency string) {
 	t.field("Created", v.CreatedAt)
 }
 
-// holderText says who may redeem, where not everybody may.
 func holderText(v *wire.Voucher) string {
 	if v.HolderOnly && v.HolderID == "" {
 		return "unassigned; only an owner can redeem"
@@ -148,7 +145,7 @@ func holderText(v *wire.Voucher) string {
 	return v.HolderID
 }
 
-// stateOf says whether a code can be redeemed, as far as its own switch and dates go.
+// stateOf returns v's own state, ignoring its campaign.
 func stateOf(v *wire.Voucher) string {
 	now := wire.Time(time.Now().UnixMilli())
 	switch {
@@ -182,7 +179,6 @@ func usesText(quantity, perCustomer wire.Opt[int64]) string {
 	return text
 }
 
-// discountText names a discount.
 func discountText(d *wire.Discount, currency string) string {
 	text := strings.TrimSpace(fmt.Sprintf("%s %s %s", d.Type, d.Effect, d.UnitType))
 	switch d.Type {
@@ -212,7 +208,7 @@ func discountText(d *wire.Discount, currency string) string {
 	return text
 }
 
-// currencyOf is the currency of a voucher's amounts: of a discount that names none, the project's.
+// currencyOf returns v's currency. Discounts default to the project's.
 func currencyOf(ctx context.Context, cl *client.Client, v *wire.Voucher) (string, error) {
 	if v.Gift != nil {
 		return v.Gift.Currency, nil

@@ -20,7 +20,7 @@ type voucherCmds struct {
 	Set    voucherSetCmd    `cmd:"" help:"Update a code's limits, discount, dates or metadata, or enable or disable it."`
 }
 
-// terms are what a code or a campaign gives, how often and when.
+// terms holds the value, limit and validity flags of codes and campaigns.
 type terms struct {
 	Limit       string            `help:"Redemption limit per code, or none for unlimited." placeholder:"N"`
 	PerCustomer string            `help:"Redemption limit per code and customer, or none for unlimited." placeholder:"N"`
@@ -38,7 +38,7 @@ type voucherSetCmd struct {
 	terms
 }
 
-// Run sends only what is to change: the rest stays as it is by now.
+// Run sends only the changed fields.
 func (c *voucherSetCmd) Run(a *app) error {
 	cl, err := c.client(a)
 	if err != nil {
@@ -86,14 +86,14 @@ func showSavedVoucher(a *app, cl *client.Client, out *wire.Voucher) error {
 	})
 }
 
-// ofCard tells who gives a card a discount how its balance is changed. Another refusal stays as it is.
+// ofCard explains balance adjustment if the user tried to set a discount on a card.
 func (c *voucherSetCmd) ofCard(ctx context.Context, cl *client.Client, req *wire.VoucherUpdate, refused error) error {
 	if req.Discount == nil || !client.Is(refused, wire.KeyInvalidVoucher) {
 		return refused
 	}
 	card, err := cl.Voucher(ctx, c.Code)
 	if err != nil || card.Type == wire.VoucherDiscount {
-		return refused // which says more than that the code cannot be read now
+		return refused // more useful than a lookup error
 	}
 	return fmt.Errorf(`%w. To adjust a card's balance, send {"amount": 1000} or {"amount": -1000} to POST /v1/vouchers/%s/balance`,
 		refused, url.PathEscape(card.Code))
@@ -134,7 +134,8 @@ func (c *terms) discount() (*wire.Discount, error) {
 		return &wire.Discount{Type: wire.DiscountAmount, AmountOff: wire.Some(int64(*c.Amount))}, nil
 	case c.Percent != "":
 		var percent wire.Percent
-		number := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(c.Percent), "%")) // 20% and 12,5, as in a file
+		// accept 20% and 12,5, as imports do
+		number := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(c.Percent), "%"))
 		if err := percent.UnmarshalJSON([]byte(strings.Replace(number, ",", ".", 1))); err != nil {
 			return nil, usage(fmt.Errorf("--percent %s: expected a number such as 20 or 12.5", c.Percent))
 		}
@@ -154,8 +155,8 @@ func (c *terms) active() (wire.Opt[bool], error) {
 	return wire.Some(on), nil
 }
 
-// dates reads --from and --until. A day is a whole one by the clocks of a zone, which is asked
-// for only then.
+// dates parses --from and --until. Bare dates cover whole days in zone, which is called only if
+// needed.
 func (c *terms) dates(zone func() (string, error)) (from, until wire.Opt[wire.Time], err error) {
 	if from, err = dateSaid("--from", c.From, 0, zone); err == nil {
 		until, err = dateSaid("--until", c.Until, 1, zone)
@@ -163,7 +164,7 @@ func (c *terms) dates(zone func() (string, error)) (from, until wire.Opt[wire.Ti
 	return from, until, err
 }
 
-// dateSaid reads a moment, or the beginning of a day so many days after the one that is named.
+// dateSaid parses a timestamp, or a date as its midnight plus days.
 func dateSaid(flag, text string, days int, zone func() (string, error)) (wire.Opt[wire.Time], error) {
 	switch text {
 	case "":
@@ -189,8 +190,7 @@ func dateSaid(flag, text string, days int, zone func() (string, error)) (wire.Op
 	return wire.Some(at), nil
 }
 
-// zoneOfVoucher is the zone by whose clocks a code begins and ends: its campaign's, or else the
-// project's.
+// zoneOfVoucher returns the campaign's time zone, or else the project's.
 func zoneOfVoucher(ctx context.Context, cl *client.Client, code string) (string, error) {
 	voucher, err := cl.Voucher(ctx, code)
 	if err != nil {

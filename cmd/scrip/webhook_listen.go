@@ -25,7 +25,7 @@ type webhookListenCmd struct {
 	Secret    secret   `help:"Signing secret, as @FILE. If omitted, one is generated at each start." placeholder:"@FILE"`
 }
 
-// nearby are the networks of a developer's machine: events go there without TLS, as no webhook's do by themselves.
+// nearby returns the loopback and private networks, where forwarding is allowed without TLS.
 func nearby() (all []netip.Prefix) {
 	for _, network := range []string{"127.0.0.0/8", "::1/128", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"} {
 		all = append(all, netip.MustParsePrefix(network))
@@ -33,7 +33,7 @@ func nearby() (all []netip.Prefix) {
 	return all
 }
 
-// forwarded is what came of an event.
+// forwarded is the result of forwarding an event.
 type forwarded struct {
 	Event  wire.Event `json:"event"`
 	Status int        `json:"status"`
@@ -64,7 +64,7 @@ func (c *webhookListenCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
-	if _, err := cl.Project(a.ctx); err != nil { // following would wait for a server that is away, and say nothing
+	if _, err := cl.Project(a.ctx); err != nil { // Follow would silently wait for an unavailable server
 		return err
 	}
 	a.say("Forwarding events to %s, signed with the secret %s\nPress Ctrl-C to stop", c.ForwardTo, signs)
@@ -73,17 +73,17 @@ func (c *webhookListenCmd) Run(a *app) error {
 			return nil
 		}
 		if e.By != nil {
-			e.By.Name = "" // as webhooks have it
+			e.By.Name = "" // webhooks omit the name
 		}
 		return a.showForwarded(c.forward(a.ctx, to, signs, &e))
 	})
 	if errors.Is(err, context.Canceled) && a.ctx.Err() != nil {
-		return nil // Ctrl-C is how listening ends
+		return nil // Ctrl-C is a normal exit
 	}
 	return err
 }
 
-// forward sends an event once: who listens sees at once that it was not taken.
+// forward sends an event without retrying, so failures show immediately.
 func (c *webhookListenCmd) forward(ctx context.Context, to *webhooks.Sender, signs string, e *wire.Event) *forwarded {
 	out, began := &forwarded{Event: *e}, time.Now()
 	body, err := webhooks.Body(e)

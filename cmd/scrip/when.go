@@ -2,7 +2,7 @@ package main
 
 import "github.com/scrip-engine/scrip/wire"
 
-// when is an instant, or a whole day by the clocks of the project, which the server knows.
+// when is a timestamp, or a date that the server interprets in the project's time zone.
 type when wire.Time
 
 // UnmarshalText reads 2027-01-31 or 2027-01-31T12:00:00Z.

@@ -9,7 +9,7 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// The parser names Go's types and its own tokens. People are told what to write.
+// Patterns for kong errors that mention Go types or parser tokens.
 
 var (
 	noNumber     = regexp.MustCompile(`^(.*)expected a valid \d+ bit u?int but got "(.*)"$`)
@@ -17,7 +17,7 @@ var (
 	flagForValue = regexp.MustCompile(`^(--[\w-]+): expected \S+ value but got "(.*)" \((?:short|long) flag\).*$`)
 )
 
-// inWords says what is wrong with a command line.
+// inWords rewrites parser errors as actionable messages.
 func inWords(err error, args []string) error {
 	text := err.Error()
 	if found := noNumber.FindStringSubmatch(text); found != nil {
@@ -41,8 +41,8 @@ func inWords(err error, args []string) error {
 	return err
 }
 
-// otherWay adds to an error the command of two words that somebody has typed the wrong way round. It may still have been read: as
-// export of an object, or import of a file, with that name.
+// otherWay suggests the right command when two words are swapped. It also checks run-time errors,
+// since the second word may have parsed as an argument.
 func (l *commandLine) otherWay(err error, args []string) error {
 	if code := exitCode(err); len(args) < 2 || code != codeUsage && code != codeNotDone && code != codeNotFound {
 		return err

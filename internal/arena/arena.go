@@ -8,18 +8,15 @@ import (
 )
 
 const (
-	// Unit is the granularity of blocks and the scale of a Ref, in bytes. With
-	// 32 bits it lets one arena address 64 GiB, more than the machines that one
-	// shard is meant for.
+	// Unit is the block granularity in bytes. It lets a 32-bit Ref address 64 GiB.
 	Unit = 16
-	// RegionBytes is what is taken from the system at a time. The kernel backs
-	// a page only once it is touched, so an idle arena costs address space.
+	// RegionBytes is the size of each mapping. Untouched pages cost only address space.
 	RegionBytes = 4 << 20
-	// BlockBytesMax is the largest block: a region holds it whole, and the first unit
-	// of the first region is never given out.
+	// BlockBytesMax is the largest block. It fits in any region, even though the first unit is
+	// reserved.
 	BlockBytesMax = RegionBytes - Unit
-	// aheadUnits of the last region may be given out before the next one is made: then there is
-	// time for it. Of the first region it is more, so that an arena that holds little takes no more than it needs.
+	// aheadUnits is the usage at which the next region is preallocated. The first region has a
+	// higher threshold, to keep small arenas small.
 	aheadUnits      = regionUnits / 4
 	aheadUnitsFirst = regionUnits / 4 * 3
 
@@ -38,14 +35,13 @@ type Arena struct {
 	free    [][]Ref                 // by size in units, small sizes only
 	large   []extent                // freed blocks above the free lists' sizes
 	used    int64                   // bytes of live blocks
-	ahead   chan *[RegionBytes]byte // brings the next region; nil while none is being made
+	ahead   chan *[RegionBytes]byte // delivers the preallocated region; nil if none is pending
 	take    func() *[RegionBytes]byte
 	stop    chan struct{} // closed by Close
 	starved atomic.Bool
-	refused chan struct{} // takes one when the system refuses the region ahead
+	refused chan struct{} // signaled when preallocation fails
 }
 
-// takeAgain is how soon the system is asked again for a region that it refused.
 const takeAgain = 100 * time.Millisecond
 
 type extent struct {
@@ -56,13 +52,13 @@ type extent struct {
 // freeUnitsMax bounds the sizes that have a free list of their own: 64 KiB.
 const freeUnitsMax = 4096
 
-// New returns an empty arena. Close gives its memory back.
+// New returns an empty arena. The caller must Close it.
 func New() *Arena {
 	return &Arena{free: make([][]Ref, freeUnitsMax+1), take: newRegion, stop: make(chan struct{}), refused: make(chan struct{}, 1)}
 }
 
-// Starved reports that the system refuses the next region. The rest of the last one is
-// for what must not fail: the owner refuses whatever would grow. Any goroutine may ask.
+// Starved reports whether preallocation is failing. The owner must then reject growth, reserving
+// the remaining space for operations that cannot fail. It is safe for concurrent use.
 func (a *Arena) Starved() bool { return a.starved.Load() }
 
 // Alloc returns a zeroed block of at least n bytes, 1 ≤ n ≤ BlockBytesMax. It
@@ -97,10 +93,8 @@ func (a *Arena) isTimeToPrepare() bool {
 	return a.next-uint32(a.n-1)*regionUnits >= aheadUnits
 }
 
-// prepare makes the next region beside whoever allocates. Its memory is backed before
-// it is needed: the kernel clears a large page in a tenth of a millisecond at best, and
-// in tens of milliseconds where it has to put one together, or to ask a host for it.
-// The caller of Alloc holds locks that everybody waits for.
+// prepare maps and prefaults the next region in the background. Faulting in a huge page can take
+// tens of milliseconds, and callers of Alloc hold contended locks.
 func (a *Arena) prepare() {
 	if a.n == regionsMax {
 		return
@@ -108,7 +102,7 @@ func (a *Arena) prepare() {
 	ahead, last, stop := make(chan *[RegionBytes]byte, 1), a.regions[a.n-1], a.stop
 	a.ahead = ahead
 	go func() {
-		back(last) // the first region was not made ahead
+		back(last) // the first region was not prefaulted
 		for {
 			if r := a.take(); r != nil {
 				back(r)
@@ -151,8 +145,7 @@ func (a *Arena) reuse(u uint32) Ref {
 	return 0
 }
 
-// grow takes one more region. The units left in the old one, too few for the
-// block that is wanted, go to the free lists.
+// grow adds a region and moves the previous one's remainder to the free lists.
 func (a *Arena) grow(left uint32) {
 	if a.n == regionsMax {
 		panic(fmt.Sprintf("arena: all %d regions are taken", regionsMax))
@@ -168,7 +161,6 @@ func (a *Arena) grow(left uint32) {
 	a.n++
 }
 
-// nextRegion is the one that was made ahead, or one more.
 func (a *Arena) nextRegion() *[RegionBytes]byte {
 	if a.ahead != nil && !a.starved.Load() {
 		select {
@@ -185,8 +177,7 @@ func (a *Arena) nextRegion() *[RegionBytes]byte {
 	return r
 }
 
-// Free gives back a block that Alloc returned for the same n. The caller makes
-// sure that no reader still holds its Ref.
+// Free releases a block allocated with the same n. No reader may still hold its Ref.
 func (a *Arena) Free(r Ref, n int) {
 	u := units(n)
 	a.used -= int64(u) * Unit
@@ -201,8 +192,7 @@ func (a *Arena) release(r Ref, u uint32) {
 	a.large = append(a.large, extent{r, u})
 }
 
-// At returns the n bytes of a block. They are the block itself: writing to them
-// is writing to it. n must not exceed what was allocated.
+// At returns a slice that aliases the block. n must not exceed the allocated size.
 func (a *Arena) At(r Ref, n int) []byte {
 	region := a.regions[uint32(r)/regionUnits]
 	off := uint32(r) % regionUnits * Unit
@@ -212,10 +202,10 @@ func (a *Arena) At(r Ref, n int) []byte {
 // Used returns the bytes of live blocks.
 func (a *Arena) Used() int64 { return a.used }
 
-// Mapped returns the bytes taken from the system, but for a region made ahead.
+// Mapped returns the mapped bytes, excluding any preallocated region.
 func (a *Arena) Mapped() int64 { return int64(a.n) * RegionBytes }
 
-// Close gives all memory back. No Ref may be used afterwards.
+// Close releases all memory and invalidates every Ref.
 func (a *Arena) Close() {
 	close(a.stop)
 	if a.ahead != nil {

@@ -4,15 +4,12 @@ package arena
 
 import "golang.org/x/sys/unix"
 
-// hugePage is the size and alignment of a large page where most servers run.
+// hugePage is the common huge page size and alignment.
 const hugePage = 2 << 20
 
-// adviseHuge asks for large pages. A kernel that has none says so, and the region
-// works without.
+// adviseHuge requests huge pages. Failure is harmless.
 func adviseHuge(region []byte) { _ = unix.Madvise(region, unix.MADV_HUGEPAGE) }
 
-// back lets the kernel find memory for a region now. It changes no byte, so the region
-// may be in use. It is a system call rather than a write to each page, since Go's
-// scheduler and collector wait for a goroutine that is held up by a fault, and not for
-// one in a call. A kernel before 5.14 refuses; then the first use of each page pays.
+// back prefaults a region, which may be in use. Unlike page faults, a system call does not block
+// the scheduler or collector. Before Linux 5.14 it fails and pages fault on first use.
 func back(r *[RegionBytes]byte) { _ = unix.Madvise(r[:], unix.MADV_POPULATE_WRITE) }

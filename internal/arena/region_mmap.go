@@ -10,10 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// newRegion maps memory that begins at a multiple of hugePage, so that the kernel
-// can back it by large pages: rows are looked up at random, and with pages of 4 KiB
-// each look-up pays for walks through the page tables, twice as many in a virtual
-// machine. It is nil when the system has no memory to give.
+// newRegion maps a region aligned to hugePage, which reduces TLB misses on random lookups. It
+// returns nil if the system is out of memory.
 func newRegion() *[RegionBytes]byte {
 	p, err := unix.MmapPtr(-1, 0, nil, RegionBytes+hugePage, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_ANON|unix.MAP_PRIVATE)
 	if errors.Is(err, unix.ENOMEM) || errors.Is(err, unix.EAGAIN) {

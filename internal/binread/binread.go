@@ -2,7 +2,7 @@ package binread
 
 import "encoding/binary"
 
-// Reader reads a slice. What it returns points into the slice.
+// Reader decodes a byte slice. Returned slices alias it.
 type Reader struct {
 	left  []byte
 	fault string
@@ -11,19 +11,19 @@ type Reader struct {
 // New returns a Reader of b.
 func New(b []byte) Reader { return Reader{left: b} }
 
-// Len is how many bytes were not read yet; none after a failure.
+// Len returns the number of unread bytes, or 0 after a failure.
 func (r *Reader) Len() int { return len(r.left) }
 
-// Rest is what was not read yet; nothing after a failure.
+// Rest returns the unread bytes, or nil after a failure.
 func (r *Reader) Rest() []byte { return r.left }
 
 // Ok reports that every read so far has succeeded.
 func (r *Reader) Ok() bool { return r.fault == "" }
 
-// Fault says what was wrong with the first read that failed, and nothing while all is well.
+// Fault describes the first failure, or returns "".
 func (r *Reader) Fault() string { return r.fault }
 
-// Fail fails the Reader, for a value that could be read and makes no sense.
+// Fail marks the input as invalid.
 func (r *Reader) Fail(fault string) {
 	if r.fault == "" {
 		r.fault = fault
@@ -31,7 +31,7 @@ func (r *Reader) Fail(fault string) {
 	r.left = nil
 }
 
-// End is Fault at the end of what is to be read: bytes that are left are one.
+// End is like Fault, but also fails on trailing bytes.
 func (r *Reader) End() string {
 	if len(r.left) != 0 {
 		r.Fail("trailing bytes")
@@ -82,7 +82,7 @@ func (r *Reader) U64() uint64 {
 	return 0
 }
 
-// Uvarint reads a number of up to ten bytes.
+// Uvarint reads an unsigned varint.
 func (r *Reader) Uvarint() uint64 {
 	v, n := binary.Uvarint(r.left)
 	if n <= 0 {
@@ -93,7 +93,7 @@ func (r *Reader) Uvarint() uint64 {
 	return v
 }
 
-// Varint reads a number of up to ten bytes that may be negative.
+// Varint reads a signed varint.
 func (r *Reader) Varint() int64 {
 	v, n := binary.Varint(r.left)
 	if n <= 0 {

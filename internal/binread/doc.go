@@ -1,8 +1,3 @@
-// Package binread reads numbers and bytes off the front of a slice and never beyond its
-// end. The first read that does not fit fails the Reader, and all later reads return
-// zeros: a decoder checks once, at its end.
-//
-// Fixed numbers are little endian; the others are the varints of encoding/binary.
-//
-// All of it is in binread.go.
+// Package binread decodes little-endian integers, varints and byte strings with bounds checks.
+// After a failure all reads return zero, so a decoder checks only once, at the end.
 package binread

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Authorities are the certificates of a file by which others are verified.
+// Authorities is a pool of CA certificates loaded from a file.
 type Authorities struct {
 	watched[*x509.CertPool]
 }

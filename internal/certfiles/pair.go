@@ -41,7 +41,7 @@ func readPair(certFile, keyFile string) (*tls.Certificate, error) {
 	return &pair, nil
 }
 
-// Server returns a configuration for servers that always shows the newest certificate.
+// Server returns a TLS configuration that serves the latest certificate.
 func (p *Pair) Server() *tls.Config {
 	return &tls.Config{
 		MinVersion:     tls.VersionTLS12,
@@ -49,10 +49,9 @@ func (p *Pair) Server() *tls.Config {
 	}
 }
 
-// End is when the certificate expires.
+// End returns the expiry time.
 func (p *Pair) End() time.Time { return p.Newest().Leaf.NotAfter }
 
-// tell logs when the certificate ends, and warns if clients refuse it now.
 func (p *Pair) tell(what string, c *tls.Certificate) {
 	now, of := p.now(), c.Leaf
 	switch {

@@ -6,15 +6,15 @@ import (
 	"time"
 )
 
-// lookEvery is how often the files are looked at, at most: with a new connection.
+// lookEvery rate-limits the file checks triggered by new connections.
 const lookEvery = 5 * time.Second
 
-// watched is what some files have, which are read again when they change.
+// watched caches a value parsed from files.
 type watched[T any] struct {
 	names   []string
 	parse   func() (T, error)
-	changed func(T)        // is called after the files were read again
-	refused func(T, error) // is called with what stays if they cannot be used
+	changed func(T)        // called after a reload
+	refused func(T, error) // called with the retained value
 	now     func() time.Time
 
 	mu     sync.Mutex // guards the fields below
@@ -23,8 +23,7 @@ type watched[T any] struct {
 	looked time.Time
 }
 
-// read notes the state of the files before it reads them: what is written meanwhile is a
-// change for the next look.
+// read stats before parsing, so that the next check detects concurrent writes.
 func (w *watched[T]) read() error {
 	files := make([]os.FileInfo, len(w.names))
 	for i, name := range w.names {
@@ -41,7 +40,7 @@ func (w *watched[T]) read() error {
 	return nil
 }
 
-// Newest returns what the files have, or the last that could be used.
+// Newest returns the latest valid value.
 func (w *watched[T]) Newest() T {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -75,7 +74,7 @@ func (w *watched[T]) differ() (bool, error) {
 	return false, nil
 }
 
-// Renew looks at the files now.
+// Renew checks the files immediately.
 func (w *watched[T]) Renew() {
 	w.mu.Lock()
 	w.looked = time.Time{}

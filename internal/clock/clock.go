@@ -5,16 +5,12 @@ import (
 	"time"
 )
 
-// Clock tells the time. Implementations may be used from any number of
-// goroutines. A reading may be lower than the one before it: clocks are
-// corrected, and virtual machines are moved.
+// Clock is a time source that is safe for concurrent use. Readings may go backward.
 type Clock interface {
-	// Now is the present time with the precision that the clock has, in any zone. That of a machine
-	// has a monotonic reading too (see package time): without it nobody could tell a clock that was set
-	// from time that has passed.
+	// Now returns the current time, in any zone. A system clock includes a monotonic reading, which
+	// is needed to detect jumps.
 	Now() time.Time
-	// UnixMilli is Now in milliseconds since 1970-01-01 UTC, the unit of
-	// every time in a log entry, a record and an answer.
+	// UnixMilli returns Now in Unix milliseconds, the unit of log entries, records and responses.
 	UnixMilli() int64
 }
 
@@ -27,16 +23,16 @@ func (System) Now() time.Time { return now() }
 // UnixMilli returns the machine's time in milliseconds.
 func (System) UnixMilli() int64 { return now().UnixMilli() }
 
-// Fake is a clock that moves only when it is told to. Create it with NewFake.
+// Fake is a manually controlled clock. Create it with NewFake.
 type Fake struct {
 	mu  sync.Mutex
 	now time.Time // guarded by mu
 }
 
-// NewFake returns a clock that stands at start.
+// NewFake returns a clock set to start.
 func NewFake(start time.Time) *Fake { return &Fake{now: start.UTC()} }
 
-// NewFakeMilli returns a clock that stands at a time in Unix milliseconds.
+// NewFakeMilli is like NewFake, but takes Unix milliseconds.
 func NewFakeMilli(start int64) *Fake { return NewFake(time.UnixMilli(start)) }
 
 // Now returns the time that was last set.
@@ -49,8 +45,7 @@ func (f *Fake) Now() time.Time {
 // UnixMilli returns the time that was last set, in milliseconds.
 func (f *Fake) UnixMilli() int64 { return f.Now().UnixMilli() }
 
-// Set moves the clock to t, which may lie in its past: that is how a test makes
-// a clock jump back.
+// Set moves the clock to t, which may be in the past.
 func (f *Fake) Set(t time.Time) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -10,9 +10,8 @@ import (
 	"unsafe"
 )
 
-// WrongBy names the environment variable that names a file. The file says by how much this
-// process's clock is wrong ("1h", "-90s"), and may change at any time. Without the variable or
-// the file the clock is right.
+// WrongBy is the environment variable naming a file that holds the clock skew ("1h", "-90s"). The
+// file may change at any time. Without it, there is no skew.
 const WrongBy = "SCRIP_TEST_CLOCK"
 
 func now() time.Time {
@@ -28,9 +27,8 @@ func now() time.Time {
 	return jumped(right, by)
 }
 
-// jumped is what time.Now returns once the machine's clock was set: another time, and the same
-// monotonic reading. Time.Add changes both, as if the process had lived through by, and whoever looks
-// for a jump sees none. There is no other way to change one of them.
+// jumped shifts only the wall-clock reading. Time.Add would shift the monotonic reading too, hiding
+// the jump.
 func jumped(t time.Time, by time.Duration) time.Time {
 	type layout struct { // of time.Time: a bit, 33 of seconds, 30 of nanoseconds; then the monotonic reading
 		wall uint64

@@ -13,13 +13,13 @@ import (
 	"github.com/boombuler/barcode/qr"
 )
 
-// Margins that the standards ask for, in modules (ISO/IEC 18004 and 15417).
+// Quiet zones in modules (ISO/IEC 18004 and 15417).
 const (
 	qrMargin      = 4
 	barcodeMargin = 10
 )
 
-// Pixels of a PNG, so that a screen and a printer show whole modules.
+// Pixels per module.
 const (
 	qrPixels      = 8
 	barcodePixels = 3
@@ -48,7 +48,7 @@ func QR(text string) (*Image, error) {
 	return &Image{code: code, rows: code.Bounds().Dy(), margin: qrMargin, pixels: qrPixels}, nil
 }
 
-// HasBarcode reports whether there is a barcode of a text: of up to 80 printable ASCII characters.
+// HasBarcode reports whether text has 1 to 80 printable ASCII characters.
 func HasBarcode(text string) bool {
 	for i := range len(text) {
 		if text[i] < ' ' || text[i] > '~' {
@@ -58,7 +58,7 @@ func HasBarcode(text string) bool {
 	return text != "" && len(text) <= barcodeRunesMax
 }
 
-// Barcode draws a text for which HasBarcode.
+// Barcode encodes text as Code 128. The text must satisfy HasBarcode.
 func Barcode(text string) (*Image, error) {
 	code, err := code128.Encode(text)
 	if err != nil {

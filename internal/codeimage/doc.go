@@ -1,9 +1,4 @@
-// Package codeimage draws a code for scanners: as a QR code and as a barcode (Code 128), each
-// as SVG and PNG.
-//
-//  1. A scanner reads exactly the text that was drawn. Drawings are black on white with the
-//     margin that the standards ask for, or they could not be read from a dark page.
-//  2. It refuses a text that has no barcode, see HasBarcode, and never draws another one.
-//
-// All of it is in codeimage.go.
+// Package codeimage renders QR codes and Code 128 barcodes as SVG or PNG. Text is never altered to
+// fit a format; see HasBarcode. Images are black on white with the standard quiet zone, so they
+// scan on dark pages.
 package codeimage

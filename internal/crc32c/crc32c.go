@@ -7,7 +7,7 @@ import (
 
 var table = crc32.MakeTable(crc32.Castagnoli)
 
-// Sum is the checksum of the parts, one after the other.
+// Sum returns the checksum of the concatenated parts.
 func Sum(parts ...[]byte) (sum uint32) {
 	for _, p := range parts {
 		sum = crc32.Update(sum, table, p)
@@ -15,7 +15,7 @@ func Sum(parts ...[]byte) (sum uint32) {
 	return sum
 }
 
-// Add is the checksum of what sum is of, and more behind it.
+// Add extends sum with more.
 func Add(sum uint32, more []byte) uint32 { return crc32.Update(sum, table, more) }
 
 // Put writes the checksum of the parts into the first four bytes of dst, little endian.

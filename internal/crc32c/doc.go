@@ -1,5 +1,2 @@
-// Package crc32c is the checksum of everything that the project stores: CRC-32 with the
-// polynomial of Castagnoli, which the processor computes (SSE4.2, ARMv8).
-//
-// All of it is in crc32c.go.
+// Package crc32c computes the hardware-accelerated CRC-32C checksum used for all stored data.
 package crc32c

@@ -5,14 +5,13 @@ import "sync"
 // Crew runs jobs. The zero value is ready.
 type Crew struct {
 	mu     sync.Mutex
-	idle   []chan func() // guarded by mu; who came last is first to go, with a stack still in the cache
+	idle   []chan func() // guarded by mu; LIFO keeps stacks warm
 	closed bool          // guarded by mu
 }
 
-// idleMax is how many goroutines wait for a job at most.
 const idleMax = 128
 
-// Go runs job on a goroutine of the crew, or a new one if all are busy.
+// Go runs job on an idle worker, or starts a new one.
 func (c *Crew) Go(job func()) {
 	c.mu.Lock()
 	last := len(c.idle) - 1
@@ -24,7 +23,7 @@ func (c *Crew) Go(job func()) {
 	next := c.idle[last]
 	c.idle = c.idle[:last]
 	c.mu.Unlock()
-	next <- job // does not block: its goroutine has nothing else to do
+	next <- job // never blocks: the worker is idle
 }
 
 func (c *Crew) work(job func()) {
@@ -38,7 +37,7 @@ func (c *Crew) work(job func()) {
 	}
 }
 
-// rest reports whether a goroutine may wait for a job from next.
+// rest marks a worker idle, or returns false if it should exit.
 func (c *Crew) rest(next chan func()) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -49,8 +48,7 @@ func (c *Crew) rest(next chan func()) bool {
 	return true
 }
 
-// Close lets the goroutines go that wait, and those at work when they have done it. Go may
-// still be called.
+// Close stops workers once they are idle. Go may still be called.
 func (c *Crew) Close() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

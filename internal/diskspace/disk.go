@@ -12,49 +12,47 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// ErrNoSpace means that nothing was written, or that it was stopped. It is an ENOSPC, as
-// what the disk itself would have said a little later.
+// ErrNoSpace means that a write was rejected or aborted at the watermark. It wraps ENOSPC.
 var ErrNoSpace = fmt.Errorf("not enough free space above the watermark: %w", syscall.ENOSPC)
 
-// IsFull reports whether an error is that of a full disk, or of a used up quota.
+// IsFull reports whether err indicates a full disk or an exceeded quota.
 func IsFull(err error) bool {
 	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
 }
 
 const (
-	// reserveMax is what a start writes at the most before it frees anything: two
-	// memtables of the log, and a new log of that size.
+	// reserveMax covers the most that startup writes before freeing space: two log memtables and a
+	// new WAL of that size.
 	reserveMax = 64 << 20
-	// reserveMin is not worth a file.
+	// reserveMin is the smallest reserve worth a file.
 	reserveMin = 1 << 20
-	// pieceBytes of the reserve are given up at a time: more than the largest write of a log, which is tried again once.
+	// pieceBytes is the amount of reserve released at a time. It exceeds the largest log write,
+	// which is retried only once.
 	pieceBytes = 4 << 20
-	// looseBytes stay free beside the reserve of a full disk. Whoever has filled it takes them, too, at every start: so they
-	// are few. The first write that needs more gets a piece.
+	// looseBytes is left unreserved on a full disk. It is small because the process that filled the
+	// disk may consume it on every restart.
 	looseBytes = 64 << 10
-	// jobsLeave is how many watermarks jobs and uploads leave free (D4). With the watermark's default the second one is
-	// 512 MiB: half for the log until its next snapshot, half for hours of redemptions.
+	// jobsLeave is the free space that jobs and uploads must leave, in watermarks (D4). By default,
+	// the extra 512 MiB covers the log until its next snapshot and hours of redemptions.
 	jobsLeave = 2
-	// lookBytes are written between two looks at the free space.
 	lookBytes = 1 << 20
 )
 
-// Disk is the free space of one disk. A nil Disk is one without bounds. Its methods may
-// be called from any number of goroutines.
+// Disk manages one disk's free space. A nil Disk is unlimited. It is safe for concurrent use.
 type Disk struct {
 	fs   vfs.FS
 	dir  string
-	keep uint64 // the watermark
-	name string // in errors: clients read those of a server, and no path of it
+	keep uint64
+	name string // used in errors; must not expose server paths to clients
 
 	mu   sync.Mutex // guards the fields below, and the reserve's file
 	path string
-	held uint64 // bytes of the reserve
-	gave bool   // a part of it, since Hold was called
+	held uint64 // reserve size in bytes
+	gave bool   // since the last Disk.Hold
 }
 
-// New returns the disk on which dir lies, with a watermark. reserve is the path
-// of the file that holds a part of it, empty for none.
+// New returns a Disk for dir with the given watermark. reserve is the reserve file's path, or empty
+// for none.
 func New(fsys vfs.FS, dir string, keep uint64, reserve string) *Disk {
 	d := &Disk{fs: fsys, dir: dir, keep: keep, name: "the disk of " + dir, path: reserve}
 	if reserve != "" {
@@ -66,7 +64,7 @@ func New(fsys vfs.FS, dir string, keep uint64, reserve string) *Disk {
 	return d
 }
 
-// Free is what is free, the reserve included (D3). Its error may be vfs.ErrUnsupported.
+// Free returns the free bytes, including the reserve (D3). It may return vfs.ErrUnsupported.
 func (d *Disk) Free() (uint64, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -78,8 +76,8 @@ func (d *Disk) freeLocked() (uint64, error) {
 	return u.AvailBytes + d.held, err
 }
 
-// Ask is called before so many bytes are written (D1); 0 where nobody knows how many.
-// A file that is written over has its space already, and asks for none.
+// Ask checks that a write fits above the watermark (D1). bytes is 0 if unknown, or negative when
+// overwriting a file.
 func (d *Disk) Ask(bytes int64) (*Use, error) {
 	if d == nil {
 		return nil, nil
@@ -87,7 +85,7 @@ func (d *Disk) Ask(bytes int64) (*Use, error) {
 	return d.ask(bytes, d.keep)
 }
 
-// AskForJob is Ask for the file of a job, which leaves more free (D4).
+// AskForJob is like Disk.Ask, but uses the job watermark (D4).
 func (d *Disk) AskForJob(bytes int64) (*Use, error) {
 	if d == nil {
 		return nil, nil
@@ -95,25 +93,25 @@ func (d *Disk) AskForJob(bytes int64) (*Use, error) {
 	return d.ask(bytes, d.JobsLeave())
 }
 
-// JobsLeave is how many bytes jobs leave free (D4).
+// JobsLeave returns the number of bytes that jobs must leave free (D4).
 func (d *Disk) JobsLeave() uint64 { return jobsLeave * d.keep }
 
 func (d *Disk) ask(bytes int64, keep uint64) (*Use, error) {
 	free, err := d.Free()
 	if err != nil {
-		return nil, nil // it is not known: the disk itself will tell
+		return nil, nil // free space unknown; rely on ENOSPC
 	}
 	u := &Use{disk: d, least: keep}
 	switch {
 	case bytes >= 0 && free < keep+uint64(bytes):
 		return nil, fmt.Errorf("%s: %w: %d bytes needed, %d free, %d reserved", d.name, ErrNoSpace, bytes, free, keep)
 	case bytes < 0:
-		u.least = min(keep, free/2) // on some file systems to write over is to take more
+		u.least = min(keep, free/2) // overwrites use space on some file systems
 	}
 	return u, nil
 }
 
-// Use is the permission to write. A nil Use is one without bounds.
+// Use authorizes a write. A nil ~ is unlimited.
 type Use struct {
 	disk  *Disk
 	least uint64
@@ -130,7 +128,7 @@ func (u *Use) Still() error {
 	return nil
 }
 
-// File is f, which stops being written when there is no space any more.
+// File wraps f so that writes fail when free space is too low.
 func (u *Use) File(f vfs.File) vfs.File {
 	if u == nil {
 		return f
@@ -154,7 +152,7 @@ func (f *file) Write(b []byte) (int, error) {
 	return f.File.Write(b)
 }
 
-// FS is fsys, of which every new file is one of File.
+// FS wraps fsys so that File is applied to every created file.
 func (u *Use) FS(fsys vfs.FS) vfs.FS {
 	if u == nil {
 		return fsys
@@ -178,8 +176,8 @@ func (a *asking) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) 
 // Unwrap satisfies vfs.FS.
 func (a *asking) Unwrap() vfs.FS { return a.FS }
 
-// Emergency is fsys for what must be written: on a full disk it gets the reserve (D2).
-// told is called when that has happened.
+// Emergency wraps fsys for essential writes. On a full disk it releases part of the reserve (D2)
+// and calls onRelease.
 func (d *Disk) Emergency(fsys vfs.FS, told func()) vfs.FS {
 	if d == nil {
 		return fsys
@@ -191,7 +189,7 @@ func (d *Disk) Emergency(fsys vfs.FS, told func()) vfs.FS {
 	})
 }
 
-// OnePiece is Emergency for what is worth one piece of the reserve, and no more: another program may take it at once.
+// OnePiece is like Emergency, but releases at most one piece, since another process may consume it.
 func (d *Disk) OnePiece(fsys vfs.FS, told func()) vfs.FS {
 	if d == nil {
 		return fsys
@@ -219,7 +217,7 @@ func (d *Disk) give() bool {
 	return d.shrink(left) == nil
 }
 
-// HoldAgain is Hold for who ends: what the log has left of a piece is for the next start, and not for others.
+// HoldAgain reclaims released reserve space at shutdown, saving it for the next start.
 func (d *Disk) HoldAgain() error {
 	if d == nil {
 		return nil
@@ -233,15 +231,14 @@ func (d *Disk) HoldAgain() error {
 	return d.Hold()
 }
 
-// Hold makes the reserve, a larger one when there is space for it again, or a smaller one when the watermark
-// was lowered: what is more than a part of it would be free only in name. The caller asks for it once in a while.
+// Hold creates or resizes the reserve to fit the free space and watermark. Call it periodically.
 func (d *Disk) Hold() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.gave = false
 	free, err := d.freeLocked()
 	if err != nil || d.path == "" {
-		return nil // without bounds
+		return nil // no reserve to manage
 	}
 	most := min(reserveMax, d.keep/2)
 	want := min(most, free-min(looseBytes, free))
@@ -261,7 +258,7 @@ func (d *Disk) Hold() error {
 	return d.grow(want)
 }
 
-// grow makes the file of the reserve larger, or a new one. What it holds stays held: another program may wait for it.
+// grow creates or extends the reserve without releasing space that another process could claim.
 func (d *Disk) grow(bytes uint64) error {
 	open := d.fs.OpenReadWrite
 	if d.held == 0 {
@@ -271,16 +268,16 @@ func (d *Disk) grow(bytes uint64) error {
 	}
 	f, err := open(d.path, vfs.WriteCategoryUnspecified)
 	if errors.Is(err, fs.ErrNotExist) {
-		d.held = 0 // somebody has deleted it: the next call makes another one
+		d.held = 0 // deleted externally; the next call recreates it
 	}
 	if err != nil {
 		return err
 	}
-	// Where space cannot be set aside by itself, zeros take it.
+	// Write zeros if preallocation fails.
 	if err = f.Preallocate(0, int64(bytes)); err != nil {
 		err = fill(f, d.held, bytes)
 	} else {
-		_, err = f.WriteAt([]byte{0}, int64(bytes)-1) // its size says at the next start how much it is
+		_, err = f.WriteAt([]byte{0}, int64(bytes)-1) // the file size persists the reserve size
 	}
 	if err = errors.Join(err, f.Close()); err != nil {
 		if d.held == 0 {
@@ -292,7 +289,7 @@ func (d *Disk) grow(bytes uint64) error {
 	return nil
 }
 
-// shrink gives up what is more than so many bytes, and never all of it for a moment.
+// shrink truncates the reserve in place, so the remainder is never released.
 func (d *Disk) shrink(bytes uint64) error {
 	f, err := d.fs.OpenReadWrite(d.path, vfs.WriteCategoryUnspecified)
 	if err != nil {
@@ -309,7 +306,7 @@ func (d *Disk) shrink(bytes uint64) error {
 		d.held = bytes
 		return nil
 	}
-	d.held = 0 // in memory nobody else waits for space
+	d.held = 0 // in memory, no other process competes for space
 	if err := d.fs.Remove(d.path); err != nil {
 		return err
 	}

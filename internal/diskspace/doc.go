@@ -1,19 +1,15 @@
-// Package diskspace keeps large files that can wait from filling a disk, so that the log
-// and the next start still find space.
+// Package diskspace keeps large, deferrable writes from using the space needed by the log and by
+// startup.
 //
 // # Invariants
 //
-//	D1  A writer of a large file (a snapshot, an upload, a backup, a segment of the
-//	    history) asks first. It is refused where the free space would fall below the
-//	    watermark, and stopped when it falls below because of others.
-//	D2  A part of the watermark is held by a file, the reserve. When the disk is full to
-//	    the last byte, the reserve is given up for the log, piece by piece: without it the
-//	    process would end, and could not open the log again. What the log leaves of a piece
-//	    is held again, so that any number of starts find one.
-//	D3  What is free includes the reserve: it belongs to the watermark.
-//	D4  Jobs and their uploads stop earlier than redemptions: they leave several watermarks.
+//	D1  Large writes (snapshots, uploads, backups, history segments) need admission. They are
+//	    rejected or aborted if free space would fall, or falls, below the watermark.
+//	D2  A reserve file holds part of the watermark. On a full disk it is released to the log
+//	    in pieces, so the process can keep running and reopen the log. Unused space is
+//	    reclaimed for later restarts.
+//	D3  The reserve counts as free space.
+//	D4  Jobs and their uploads stop before redemptions do, at a multiple of the watermark.
 //
-// Where a file system does not say what is free, nobody is refused.
-//
-// All of it is in disk.go.
+// All writes are admitted if the file system cannot report free space.
 package diskspace

@@ -1,12 +1,3 @@
-// Package durable makes files and their names survive power loss. To sync a file makes
-// its bytes durable. That it is found under its name is a change of the directory, which
-// has to be synced too.
-//
-//	WriteFile         a whole file appears under its name, or nothing changes
-//	WritePrivateFile  the same, readable for the owner only
-//	ReplaceFile       the same, and the file stays open to be appended to
-//	ReadFile          what a file holds
-//	MakeDir, SyncDir, Remove
-//
-// All of it is in durable.go.
+// Package durable provides file operations that survive power loss, by syncing both file contents
+// and parent directories.
 package durable

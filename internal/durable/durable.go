@@ -12,9 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// MakeDir makes a private directory, and those above it that are missing. On
-// return all their names are durable. One that is there may lie in a directory that
-// this user may not read: whoever made it has seen to its name.
+// MakeDir durably creates a private directory and any missing parents. If dir exists and its parent
+// is unreadable, it is assumed to be durable already.
 func MakeDir(fsys vfs.FS, dir string) error {
 	if info, err := fsys.Stat(dir); err == nil && info.IsDir() {
 		if err := SyncDir(fsys, fsys.PathDir(dir)); !errors.Is(err, fs.ErrPermission) {
@@ -40,7 +39,7 @@ func MakeDir(fsys vfs.FS, dir string) error {
 	return nil
 }
 
-// SyncDir makes what was created, renamed and removed in dir durable.
+// SyncDir persists creations, renames and removals in dir.
 func SyncDir(fsys vfs.FS, dir string) error {
 	d, err := fsys.OpenDir(dir)
 	if err == nil {
@@ -52,7 +51,7 @@ func SyncDir(fsys vfs.FS, dir string) error {
 	return nil
 }
 
-// Remove removes a file of dir so that power loss does not bring it back.
+// Remove durably removes a file from dir.
 func Remove(fsys vfs.FS, dir, name string) error {
 	if err := fsys.Remove(fsys.PathJoin(dir, name)); err != nil {
 		return err
@@ -60,14 +59,14 @@ func Remove(fsys vfs.FS, dir, name string) error {
 	return SyncDir(fsys, dir)
 }
 
-// TempSuffix ends the name of a file until it is whole. A crash may leave one behind.
+// TempSuffix marks an incomplete file. A crash may leave one behind.
 const TempSuffix = ".new"
 
 // PrivateMode is the mode of a file that only its owner may read.
 const PrivateMode fs.FileMode = 0o600
 
-// WriteFile makes a file with data appear under its name, whole and durable. After an
-// error or a crash the name has either the new data or what it had before.
+// WriteFile atomically and durably replaces a file. After an error or crash, path has either the
+// old or the new contents.
 func WriteFile(fsys vfs.FS, path string, data []byte) error {
 	return writeFile(fsys, path, data, create)
 }
@@ -77,7 +76,7 @@ func WritePrivateFile(fsys vfs.FS, path string, data []byte) error {
 	return writeFile(fsys, path, data, createPrivate)
 }
 
-// ReplaceFile is WriteFile that returns the file, open to be appended to.
+// ReplaceFile is like WriteFile, but returns the file open for appending.
 func ReplaceFile(fsys vfs.FS, path string, data []byte) (vfs.File, error) {
 	f, err := writeTemp(fsys, path, data, create)
 	if err != nil {
@@ -108,7 +107,7 @@ func writeTemp(fsys vfs.FS, path string, data []byte, create creator) (vfs.File,
 	if err != nil {
 		return nil, err
 	}
-	_, err = f.Write(bytes.Clone(data)) // a vfs.File may write into what it is given
+	_, err = f.Write(bytes.Clone(data)) // a vfs.File may modify its argument
 	if err == nil {
 		err = f.Sync()
 	}
@@ -132,8 +131,8 @@ func create(fsys vfs.FS, path string) (vfs.File, error) {
 // CreatePrivate makes an empty file that only its owner may read.
 func CreatePrivate(fsys vfs.FS, path string) (vfs.File, error) { return createPrivate(fsys, path) }
 
-// createPrivate makes an empty file. vfs.FS has no modes: others could open a file
-// that gets its mode after Create before that, and read it afterwards.
+// createPrivate bypasses vfs.FS, which has no modes. A chmod after Create would let another user
+// open the file in between.
 func createPrivate(fsys vfs.FS, path string) (vfs.File, error) {
 	if !OnDisk(fsys) {
 		return create(fsys, path)
@@ -151,16 +150,15 @@ func createPrivate(fsys vfs.FS, path string) (vfs.File, error) {
 	return fsys.OpenReadWrite(path, vfs.WriteCategoryUnspecified)
 }
 
-// OnDisk reports whether the files of fsys are those of this machine, and have modes. A
-// file system that is watched is one around them.
+// OnDisk reports whether fsys is or wraps the operating system's file system.
 func OnDisk(fsys vfs.FS) bool { return vfs.Root(fsys) == vfs.Default }
 
-// ReadFile returns what a file holds.
+// ReadFile returns a file's contents.
 func ReadFile(fsys vfs.FS, path string) ([]byte, error) {
 	return ReadFileStart(fsys, path, math.MaxInt64)
 }
 
-// ReadFileStart returns what a file holds, and no more than most bytes of it.
+// ReadFileStart returns up to limit bytes from the start of a file.
 func ReadFileStart(fsys vfs.FS, path string, most int64) ([]byte, error) {
 	f, err := fsys.Open(path, vfs.SequentialReadsOption)
 	if err != nil {

@@ -14,9 +14,9 @@ import (
 type Type struct {
 	Name string
 	When string // the trigger, as published in the event schemas
-	// Always and Sometimes are the fields of its data, by their names in JSON.
+	// Always and Sometimes are the JSON names of required and optional data fields.
 	Always, Sometimes []string
-	// Example is about things that are nowhere.
+	// Example uses placeholder IDs.
 	Example wire.EventData
 }
 
@@ -39,30 +39,26 @@ func Of(name string) (Type, bool) {
 	return table[i], true
 }
 
-// Test returns an event by which somebody tries a receiver. Its id is new each time, as that of a real event is.
+// Test returns a sample event with a unique ID, for testing a receiver.
 func Test(t *Type, project string, now time.Time) wire.Event {
 	return wire.Event{ID: coupon.PrefixEvent + "test_" + strings.ToLower(rand.Text()), Object: "event", ProjectID: project, Type: t.Name, Source: "API",
 		Test: true, Data: t.Example, CreatedAt: wire.Time(now.UnixMilli())}
 }
 
-// What the data of several types has.
+// Field lists shared by several types.
 var (
-	// A promotion has no code, but a tier. A card has a balance.
-	ofCode = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency", "debt", "debt_change"}
-	// An order as a whole names no code.
-	ofOrder = []string{"order_id", "customer_id", "past"}
-	// One that the shop has written down.
+	// Promotions have a tier instead of a code. Only cards have a balance.
+	ofCode    = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency", "debt", "debt_change"}
+	ofOrder   = []string{"order_id", "customer_id", "past"}
 	ofWritten = []string{"order_id", "order_source_id", "customer_id", "past"}
-	// A gift card that an order has sold.
-	ofSold = []string{"order_id", "card_number", "amount", "currency"}
-	// Its code may have been deleted since, and its buyer erased.
+	ofSold    = []string{"order_id", "card_number", "amount", "currency"}
+	// Optional because the code may be deleted and the buyer erased.
 	ofSoldCode = []string{"voucher_id", "code", "campaign_id", "customer_id", "order_source_id"}
-	// What a customer is told by itself.
+	// Automated customer messages.
 	ofMessage = []string{"customer_id", "channel", "stop_url"}
 	ofItsCode = []string{"voucher_id", "code", "campaign_id", "currency"}
 )
 
-// The parts of the examples.
 const (
 	exampleCode     = "EXAMPLE-10"
 	exampleCard     = "EXAMPLE-CARD"
@@ -72,7 +68,7 @@ const (
 	exampleOrder    = coupon.PrefixOrder + "example"
 	exampleCurrency = "EUR"
 	examplePage     = "https://codes.shop.example/gift-cards/example"
-	exampleEnd      = wire.Time(1_893_456_000_000) // when 2030 begins
+	exampleEnd      = wire.Time(1_893_456_000_000) // 2030-01-01
 )
 
 // table has a row for each type, which docs/guides/webhooks.md lists, too.
@@ -166,7 +162,7 @@ var (
 	order    = wire.EventData{OrderID: exampleOrder, CustomerID: exampleCustomer, Amount: wire.Some[int64](12000), Currency: exampleCurrency}
 )
 
-// redeemed is a redemption of the example's code, or with a rollback what came of it later.
+// redeemed returns example data for a redemption or rollback.
 func redeemed(rollback string, amount int64) wire.EventData {
 	d := code
 	d.RedemptionID, d.OrderID, d.CustomerID = coupon.PrefixRedemption+"example", exampleOrder, exampleCustomer
@@ -177,12 +173,10 @@ func redeemed(rollback string, amount int64) wire.EventData {
 	return d
 }
 
-// card is a change of a card's balance.
 func card(amount int64, currency string) wire.EventData {
 	return wire.EventData{VoucherID: exampleVoucher, Code: exampleCard, CampaignID: exampleCampaign, CustomerID: exampleCustomer, Amount: wire.Some(amount), Balance: wire.Some(2 * amount), Currency: currency}
 }
 
-// sold is the example's card as one that its order has sold.
 func sold(change func(*wire.EventData)) wire.EventData {
 	d := order
 	d.VoucherID, d.Code, d.CampaignID = exampleVoucher, exampleCard, exampleCampaign
@@ -191,7 +185,6 @@ func sold(change func(*wire.EventData)) wire.EventData {
 	return d
 }
 
-// message is one to the example's customer, about its code.
 func message(change func(*wire.EventData)) wire.EventData {
 	d := code
 	d.CustomerID, d.Channel, d.StopURL = exampleCustomer, wire.ChannelEvent, "https://codes.shop.example/stop/example"

@@ -7,15 +7,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// guarded is a file system whose changes go through do. Reads go to the wrapped
-// one directly.
+// guarded routes mutations through do and passes reads through.
 type guarded struct {
 	vfs.FS
 	guard *Guard
 	rule  Rule
 }
 
-// do carries out one change.
 func (g *guarded) do(op Op, change func() error) error {
 	if g.rule.Over() {
 		return nil // G3
@@ -26,8 +24,7 @@ func (g *guarded) do(op Op, change func() error) error {
 	return g.judge(op, err)
 }
 
-// judge hands a fatal failure over (G2). A file that was to be removed and is not
-// there is as it should be.
+// judge reports fatal errors (G2). Removing a missing file is not fatal.
 func (g *guarded) judge(op Op, err error) error {
 	if err == nil || !g.rule.Fatal(op) || op.Name == Remove && oserror.IsNotExist(err) {
 		return err
@@ -39,8 +36,7 @@ func (g *guarded) judge(op Op, err error) error {
 	return err
 }
 
-// file is do for what returns a file. Where nothing is carried out any more, it is
-// one in memory, which nobody will find again.
+// file is do for operations that open a file. Once stopped, it returns a throwaway in-memory file.
 func (g *guarded) file(op Op, open func() (vfs.File, error)) (vfs.File, error) {
 	var f vfs.File
 	err := g.do(op, func() (err error) {
@@ -73,7 +69,7 @@ func (g *guarded) ReuseForWrite(old, name string, c vfs.DiskWriteCategory) (vfs.
 	return g.file(Op{Reuse, name}, func() (vfs.File, error) { return g.FS.ReuseForWrite(old, name, c) })
 }
 
-// OpenDir changes nothing, but what is done with a directory is to sync it.
+// OpenDir wraps the directory so that its syncs are tracked.
 func (g *guarded) OpenDir(name string) (vfs.File, error) {
 	f, err := g.FS.OpenDir(name)
 	if err != nil {
@@ -105,16 +101,15 @@ func (g *guarded) MkdirAll(dir string, perm os.FileMode) error {
 // Unwrap satisfies vfs.FS.
 func (g *guarded) Unwrap() vfs.FS { return g.FS }
 
-// file is a file whose changes go through do.
 type file struct {
 	vfs.File
 	fs   *guarded
 	path string
-	sync string // what syncing it is called
+	sync string // Sync or SyncDir
 }
 
 func (f *file) Write(p []byte) (int, error) {
-	n := len(p) // where nothing is carried out, all of it is taken
+	n := len(p) // discarded writes report full length
 	err := f.fs.do(Op{Write, f.path}, func() (err error) {
 		n, err = f.File.Write(p)
 		return err
@@ -131,7 +126,7 @@ func (f *file) WriteAt(p []byte, at int64) (int, error) {
 	return f.taken(n, len(p), err)
 }
 
-// taken is what a write returns: a failure that was handed over has taken all.
+// taken reports a full write if the error was suppressed.
 func (f *file) taken(n, all int, err error) (int, error) {
 	if err == nil {
 		return all, nil
@@ -151,7 +146,7 @@ func (f *file) SyncTo(length int64) (whole bool, err error) {
 	return whole, err
 }
 
-// Close closes the file also when nothing is carried out any more.
+// Close closes the file even after a fatal error.
 func (f *file) Close() error {
 	place := f.fs.guard.begin(Op{Close, f.path})
 	err := f.File.Close()

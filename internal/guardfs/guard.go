@@ -8,13 +8,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Op is one change of a file system.
+// Op identifies a file system mutation.
 type Op struct {
 	Name string // one of the constants below
 	Path string
 }
 
-// Names of changes.
+// Operation names.
 const (
 	Create  = "create"
 	Reuse   = "reuse"
@@ -31,28 +31,26 @@ const (
 
 func (o Op) String() string { return o.Name + " " + o.Path }
 
-// Rule says what becomes of a change that fails. Its functions may be called from
-// any number of goroutines.
+// Rule is a failure policy. Its functions must be safe for concurrent use.
 type Rule struct {
 	// Fatal reports whether the failure of an operation must not reach the caller.
 	Fatal func(Op) bool
-	// Fail ends the process. Where it returns, Over must report true.
+	// Fail terminates the process. If it returns, Rule.Over must report true.
 	Fail func(Op, error)
-	// Over reports that the process is ending: no change is carried out any more.
+	// Over reports whether the process is exiting and mutations must be discarded.
 	Over func() bool
 }
 
-// Guard knows which changes are under way on the file systems that it wraps. Its
-// methods may be called from any number of goroutines.
+// Guard tracks in-flight mutations on the file systems it wraps. It is safe for concurrent use.
 type Guard struct {
 	now func() time.Time
 
 	mu    sync.Mutex // guards the fields below
 	calls []call
-	free  []int // places in calls that nobody uses
+	free  []int // unused indexes in calls
 }
 
-// call is a change under way; one without a name is over.
+// call is an in-flight operation, or the zero value in a free slot.
 type call struct {
 	op    Op
 	since time.Time
@@ -61,7 +59,7 @@ type call struct {
 // New returns a guard that reads the time from now.
 func New(now func() time.Time) *Guard { return &Guard{now: now} }
 
-// Watch wraps fs so that its changes are in the list. Failures are the caller's.
+// Watch tracks mutations of fs and passes errors through.
 func (g *Guard) Watch(fs vfs.FS) vfs.FS {
 	return g.Rule(fs, Rule{Fatal: func(Op) bool { return false }, Over: func() bool { return false }})
 }
@@ -69,7 +67,7 @@ func (g *Guard) Watch(fs vfs.FS) vfs.FS {
 // Rule is Watch with a rule for failures.
 func (g *Guard) Rule(fs vfs.FS, r Rule) vfs.FS { return &guarded{FS: fs, guard: g, rule: r} }
 
-// Oldest returns the change that has been under way the longest, and for how long.
+// Oldest returns the oldest in-flight operation and its age.
 func (g *Guard) Oldest() (op Op, age time.Duration, ok bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -85,8 +83,7 @@ func (g *Guard) Oldest() (op Op, age time.Duration, ok bool) {
 	return oldest.op, g.now().Sub(oldest.since), true
 }
 
-// begin notes a change and returns its place. There are as many places as there
-// were changes at a time, so one for each goroutine that writes at the most.
+// begin registers op and returns its slot. Slots are bounded by the number of concurrent writers.
 func (g *Guard) begin(op Op) int {
 	c := call{op, g.now()}
 	g.mu.Lock()
@@ -108,12 +105,11 @@ func (g *Guard) end(place int) {
 	g.free = append(g.free, place)
 }
 
-// Any is a Rule.Fatal for who can trust nothing after a failure.
+// Any is a Rule.Fatal that treats every failure as fatal.
 func Any(Op) bool { return true }
 
-// PebbleDies is a Rule.Fatal: it reports the operations whose failure Pebble v2.1
-// answers with a panic. They are the sync of its directory (vfs/atomicfs/marker.go)
-// and everything about a write-ahead log (rotateWAL in db.go).
+// PebbleDies is a Rule.Fatal for failures that panic Pebble v2.1: directory syncs
+// (vfs/atomicfs/marker.go) and WAL operations (rotateWAL in db.go).
 func PebbleDies(op Op) bool {
 	return op.Name == SyncDir || strings.HasSuffix(op.Path, ".log") && op.Name != Remove
 }

@@ -1,9 +1,9 @@
 package invariant
 
-// Violation is the value that a failed check panics with. It is not an error on
-// purpose: nobody should find it with errors.As and carry on.
+// Violation is the panic value of a failed check. It deliberately does not implement error, so it
+// cannot be handled as one.
 type Violation struct {
-	// Text is the whole sentence, from the number of the invariant on.
+	// Text is the message, starting with the invariant's label.
 	Text string
 }
 

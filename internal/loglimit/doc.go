@@ -1,8 +1,2 @@
-// Package loglimit limits log lines that repeat themselves: a disk that is full is one
-// thing to know, however many requests meet it.
-//
-// It promises that of the lines with one key the first of every minute is written, and
-// that each says how many before it were not.
-//
-// All of it is in loglimit.go.
+// Package loglimit limits repeated log lines to one per key per minute and counts those suppressed.
 package loglimit

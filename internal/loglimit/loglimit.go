@@ -7,12 +7,11 @@ import (
 
 const (
 	every = time.Minute
-	// keysMax bounds the keys that are remembered. All further ones share one place.
+	// keysMax bounds the tracked keys. Additional keys share one entry.
 	keysMax = 64
 )
 
-// Lines remembers when a line was last written. Its zero value is ready. It may be used
-// from any number of goroutines.
+// Lines is a log rate limiter. Its zero value is ready, and it is safe for concurrent use.
 type Lines struct {
 	mu   sync.Mutex // guards keys
 	keys map[string]*line
@@ -20,11 +19,10 @@ type Lines struct {
 
 type line struct {
 	last time.Time
-	left uint64 // not written since
+	left uint64
 }
 
-// Due reports whether a line with the key is written now, and how many were left out
-// since the last.
+// Due reports whether to log key, and how many lines were suppressed since the last one.
 func (l *Lines) Due(key string, now time.Time) (left uint64, due bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

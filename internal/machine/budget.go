@@ -1,28 +1,24 @@
 package machine
 
 const (
-	// ProcessBytes is what a process takes beside its records: the views' 120 MB, the
-	// log's memtables and cache, the Go heap under load.
+	// ProcessBytes is the overhead beyond records: 120 MB for the views, the log's memtables and
+	// cache, and the Go heap under load.
 	ProcessBytes = 384 << 20
-	// unknownBudgetBytes is for a machine that does not say what it has, and the most that
-	// is taken without being asked for: half of a machine of 24 GiB.
+	// unknownBudgetBytes caps the default budget, and is used if memory size is unknown.
 	unknownBudgetBytes = 12 << 30
-	// goBytesMin is what the Go heap needs in any case: below it the collector would run
-	// without end.
+	// goBytesMin keeps the collector from thrashing.
 	goBytesMin = 128 << 20
 	// heapBaseBytes covers the memtables and caches of both Pebble stores, which are on the Go heap,
 	// and requests in flight.
 	heapBaseBytes = 224 << 20
 	// runtimeBytes counts against the limit without being heap: stacks and collector metadata.
 	runtimeBytes = 32 << 20
-	// otherBytes are neither records nor the Go heap: the program, stacks of threads, the
-	// unused ends of the records' regions.
+	// otherBytes covers the binary, thread stacks and unused arena space.
 	otherBytes = 48 << 20
 )
 
-// Budget is how much of the memory the records may have where nobody says it: three
-// quarters of what the process leaves, since freed blocks are not always of use again.
-// A container that is smaller than the process is meant to be gives an eighth.
+// Budget returns the default record budget: three quarters of the memory after ProcessBytes, to
+// allow for fragmentation, or an eighth of the total in a small container.
 func (m Memory) Budget() int64 {
 	if m.Bytes == 0 {
 		return unknownBudgetBytes
@@ -30,7 +26,7 @@ func (m Memory) Budget() int64 {
 	return min(unknownBudgetBytes, max((m.Bytes-ProcessBytes)/4*3, m.Bytes/8))
 }
 
-// Holds reports that records of so many bytes fit beside the process.
+// Holds reports whether budget fits alongside the process overhead.
 func (m Memory) Holds(budget int64) bool {
 	return m.Bytes == 0 || budget+ProcessBytes <= m.Bytes || budget <= m.Budget()
 }
@@ -46,8 +42,7 @@ func (m Memory) HeapLimit(budget, live int64) int64 {
 	return limit
 }
 
-// ForGo is how far the Go heap may grow beside a budget before the collector works
-// harder; 0 when there is no limit to keep.
+// ForGo returns the memory left for the Go heap after budget, or 0 if unlimited.
 func (m Memory) ForGo(budget int64) int64 {
 	if m.Bytes == 0 {
 		return 0

@@ -9,8 +9,7 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// Memory is the most that this process may take, in bytes, and whose limit that is.
-// Zero bytes: nobody says.
+// Memory is a memory limit and its source. Bytes is 0 if unknown.
 type Memory struct {
 	Bytes int64
 	Of    string
@@ -23,8 +22,7 @@ func (m Memory) String() string {
 	return fmt.Sprintf("%d MiB of the %s", m.Bytes>>20, m.Of)
 }
 
-// ReadMemory takes the lowest of what the machine has, what the container may take, and
-// what the process may.
+// ReadMemory returns the lowest of the machine, container and process limits.
 func ReadMemory(log *slog.Logger) Memory {
 	var lowest Memory
 	for _, source := range []struct {

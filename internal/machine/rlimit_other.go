@@ -4,5 +4,5 @@ package machine
 
 func ofProcess() (int64, error) { return 0, nil }
 
-// Descriptors is 0: nobody says how many files may be open.
+// Descriptors returns 0 because the limit is unknown.
 func Descriptors() int { return 0 }

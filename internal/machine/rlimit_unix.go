@@ -4,8 +4,8 @@ package machine
 
 import "golang.org/x/sys/unix"
 
-// ofProcess is three quarters of what may be mapped by the process itself (ulimit -d,
-// ulimit -v): memory that was given back to the system stays mapped.
+// ofProcess returns three quarters of the lower of ulimit -d and -v, since freed memory stays
+// mapped.
 func ofProcess() (int64, error) {
 	lowest := int64(0)
 	for _, resource := range []int{unix.RLIMIT_DATA, unix.RLIMIT_AS} {
@@ -20,8 +20,8 @@ func ofProcess() (int64, error) {
 	return lowest / 4 * 3, nil
 }
 
-// Descriptors is how many files and connections the process may have open at once;
-// 0 when nobody says. Go has raised the soft limit to the hard one already.
+// Descriptors returns the file descriptor limit, or 0 if unknown. Go has already raised the soft
+// limit to the hard limit.
 func Descriptors() int {
 	n, err := limitOf(unix.RLIMIT_NOFILE)
 	if err != nil {
@@ -36,7 +36,7 @@ func limitOf(resource int) (int64, error) {
 	if err := unix.Getrlimit(resource, &limit); err != nil {
 		return 0, err
 	}
-	if limit.Cur >= 1<<48 { // unlimited, however a system writes it
+	if limit.Cur >= 1<<48 { // RLIM_INFINITY varies by platform
 		return 0, nil
 	}
 	return int64(limit.Cur), nil

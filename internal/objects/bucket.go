@@ -16,7 +16,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 )
 
-// bucket is a place in a store that speaks the protocol of Amazon S3.
+// bucket is a Store backed by an S3-compatible service.
 type bucket struct {
 	client  *minio.Client
 	bucket  string
@@ -25,10 +25,9 @@ type bucket struct {
 }
 
 const (
-	// partBytes is what is held in memory of a large object on its way. A store takes ten
-	// thousand parts, so an object has at most 160 GB.
+	// partBytes is the upload buffer size. The 10,000-part limit caps objects at 160 GB.
 	partBytes = 16 << 20
-	// attemptsMax of a request: whoever calls tries again later, and says what failed.
+	// attemptsMax is low because callers report failures and retry later.
 	attemptsMax = 3
 
 	amazon = "https://s3.amazonaws.com"
@@ -44,7 +43,7 @@ func openBucket(address string, o Options) (Store, error) {
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.Path != "" && u.Path != "/" || u.User != nil {
 		return nil, fmt.Errorf("the bucket endpoint must have the form https://HOST, not %q", endpoint)
 	}
-	// Only what the operator has set: no address is asked for keys, as some clients do.
+	// Use only configured credentials; never query a metadata service.
 	keys := credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}})
 	lookup := minio.BucketLookupAuto
 	if o.PathStyle {
@@ -74,8 +73,8 @@ func (b *bucket) Put(ctx context.Context, name string, r io.Reader) error {
 	if whole, ok := r.(*bytes.Reader); ok {
 		size = int64(whole.Len())
 	}
-	// By the sum the store notices what was damaged on the way, and a bucket with Object Lock takes nothing
-	// without one. Every store knows this kind; those that clients send in a trailer are newer than many.
+	// Content-MD5 detects corruption in transit and satisfies Object Lock. It is more widely
+	// supported than trailing checksums.
 	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, r, size,
 		minio.PutObjectOptions{PartSize: partBytes, NumThreads: 1, SendContentMd5: true, ContentType: "application/octet-stream"})
 	return b.failed("write", name, err)
@@ -87,7 +86,7 @@ func (b *bucket) Get(ctx context.Context, name string) (io.ReadCloser, error) {
 	}
 	o, err := b.client.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
 	if err == nil {
-		if _, err = o.Stat(); err != nil { // nothing was asked before
+		if _, err = o.Stat(); err != nil { // GetObject is lazy
 			err = errors.Join(err, o.Close())
 		}
 	}
@@ -137,7 +136,7 @@ func (b *bucket) Remove(ctx context.Context, names ...string) error {
 	return nil
 }
 
-// failed says what could not be done. The client's own text has no key in it.
+// failed adds context to a client error, which contains no credentials.
 func (b *bucket) failed(what, name string, err error) error {
 	if err == nil {
 		return nil

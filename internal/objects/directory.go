@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// directory is a place on a file system.
+// directory is a Store backed by a file system.
 type directory struct {
 	fs   vfs.FS
 	root string
@@ -21,8 +21,7 @@ type directory struct {
 
 const (
 	copyBytes = 64 << 10
-	// syncBytes is how much may wait for the disk, so that the last fsync of a large object does
-	// not hold up those of a log on the same disk.
+	// syncBytes bounds dirty data, so that the final fsync does not stall a log on the same disk.
 	syncBytes = 1 << 20
 )
 
@@ -118,7 +117,7 @@ func (d *directory) list(ctx context.Context, dir, prefix string, all []Object) 
 		}
 		var info vfs.FileInfo
 		if info, err = d.fs.Stat(d.path(name)); errors.Is(err, fs.ErrNotExist) {
-			err = nil // somebody removed it meanwhile
+			err = nil // removed concurrently
 			continue
 		}
 		if err != nil {
@@ -133,7 +132,7 @@ func (d *directory) list(ctx context.Context, dir, prefix string, all []Object) 
 	return all, err
 }
 
-// Remove leaves no directory empty, since a list of days would else read thousands of them.
+// Remove also prunes empty directories, which would slow down listings.
 func (d *directory) Remove(_ context.Context, names ...string) error {
 	for _, name := range names {
 		if err := sound(name); err != nil {
@@ -155,7 +154,7 @@ func (d *directory) Remove(_ context.Context, names ...string) error {
 	return nil
 }
 
-// reader ends with its context.
+// reader stops when its context is done.
 type reader struct {
 	ctx context.Context
 	io.Reader

@@ -12,10 +12,9 @@ import (
 )
 
 const (
-	// heldNamesMax is how many names of a folder are held at a time: two MB. A folder with more is read
-	// several times, which costs less than what is done with its objects.
+	// heldNamesMax limits buffered names to about 2 MB. Larger directories are rescanned, which is
+	// cheap compared with processing their objects.
 	heldNamesMax = 1 << 15
-	// readNamesMax is how many are read at once.
 	readNamesMax = 1 << 10
 )
 
@@ -41,7 +40,7 @@ func (d *directory) eachIn(ctx context.Context, dir string, visit func(Object) e
 			info, err := d.fs.Stat(d.path(name))
 			switch {
 			case errors.Is(err, fs.ErrNotExist):
-				err = nil // somebody removed it meanwhile
+				err = nil // removed concurrently
 			case err != nil:
 				return err
 			case info.IsDir():
@@ -59,7 +58,7 @@ func (d *directory) eachIn(ctx context.Context, dir string, visit func(Object) e
 	}
 }
 
-// namesAfter returns the first names of a folder that come after one, in order, and whether there are more.
+// namesAfter returns the next sorted page of names and whether more remain.
 func (d *directory) namesAfter(dir, after string, most int) (names []string, more bool, err error) {
 	path := d.root
 	if dir != "" {
@@ -83,7 +82,7 @@ func (d *directory) namesAfter(dir, after string, most int) (names []string, mor
 	return names, more, err
 }
 
-// eachName hands out the names in a folder, some at a time where its file system can do that.
+// eachName visits a directory's names, in batches if supported.
 func (d *directory) eachName(path string, visit func([]string)) (err error) {
 	f, err := d.fs.OpenDir(path)
 	if errors.Is(err, fs.ErrNotExist) {

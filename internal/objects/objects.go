@@ -14,51 +14,48 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Store is a place for objects. Its methods may be called from any number of goroutines. An
-// object that is not there is fs.ErrNotExist.
+// Store is a blob store that is safe for concurrent use. Missing objects yield fs.ErrNotExist.
 type Store interface {
-	// Put stores what r gives under a name, in place of what had it.
+	// Put creates or replaces an object.
 	Put(ctx context.Context, name string, r io.Reader) error
 	// Get opens an object. The caller closes it.
 	Get(ctx context.Context, name string) (io.ReadCloser, error)
-	// Stat says what List does of one object.
+	// Stat returns an object's metadata.
 	Stat(ctx context.Context, name string) (Object, error)
 	// List returns the objects whose names begin with prefix, in the order of their names.
 	List(ctx context.Context, prefix string) ([]Object, error)
-	// Each is List for any number of objects: it holds few of them at a time. prefix is empty or ends with a
-	// slash, and an error of visit ends it. In a directory each folder stands where its own name does.
+	// Each is like List, but uses bounded memory and stops if visit fails. prefix must be empty or
+	// end in a slash. On a file system, a subdirectory sorts by its own name.
 	Each(ctx context.Context, prefix string, visit func(Object) error) error
-	// Remove removes objects. Those that are not there are passed over.
+	// Remove deletes objects, ignoring missing ones.
 	Remove(ctx context.Context, names ...string) error
-	// String is the address of the place, for people.
+	// String returns the address for display.
 	String() string
 }
 
-// Object is what a list says of one.
+// Object holds an object's metadata.
 type Object struct {
 	Name  string
 	Bytes int64
-	At    time.Time // when it was written, by the clock of the store
-	// Sum changes with the content, as far as the store knows; empty where it has none.
+	At    time.Time // modification time, by the store's clock
+	// Sum is the ETag, or empty if the store has none.
 	Sum string
 }
 
-// Options say how a bucket is reached. What is empty comes from the variables and files that
-// other programs for S3 use.
+// Options configures bucket access. Empty fields default to the standard AWS settings.
 type Options struct {
 	Endpoint  string // such as https://minio.example:9000
 	Region    string
-	PathStyle bool // the bucket is in the path and not in the name of the host
+	PathStyle bool // use path-style addressing
 }
 
-// scheme begins the address of a bucket.
 const scheme = "s3://"
 
 // IsBucket reports whether an address names a bucket and not a directory.
 func IsBucket(address string) bool { return strings.HasPrefix(address, scheme) }
 
-// Open opens the place at an address: s3://BUCKET/PREFIX, or a directory of fsys. It asks
-// nobody: a place that cannot be reached is found out by the first call.
+// Open returns the store at s3://BUCKET/PREFIX or in a directory of fsys. Connection errors surface
+// on first use.
 func Open(fsys vfs.FS, address string, o Options) (Store, error) {
 	if IsBucket(address) {
 		return openBucket(address, o)
@@ -84,7 +81,7 @@ func bucketOf(address string) (bucket, prefix string, err error) {
 	return u.Host, prefix, nil
 }
 
-// sound reports whether a name is one that a store takes: no part of it is empty or leads out.
+// sound rejects empty path elements and path traversal.
 func sound(name string) error {
 	if !fs.ValidPath(name) || name == "." || strings.Contains(name, `\`) {
 		return fmt.Errorf("invalid object name %q", name)

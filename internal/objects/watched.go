@@ -7,19 +7,19 @@ import (
 	"time"
 )
 
-// Watched is a store of which somebody asks whether it still answers.
+// Watched wraps a Store to detect stalls.
 type Watched struct {
 	Store
 
 	mu    sync.Mutex // guards what follows
-	calls int        // under way
-	moved time.Time  // when a call began, ended, or went on
+	calls int        // in flight
+	moved time.Time
 }
 
-// Watch watches a store.
+// Watch adds stall detection to s.
 func Watch(s Store) *Watched { return &Watched{Store: s} }
 
-// Silent is for how long the store has let every call wait; 0 while nobody waits.
+// Silent returns the time since any pending call made progress, or 0 if idle.
 func (w *Watched) Silent() time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -42,7 +42,7 @@ func (w *Watched) call(more int) {
 func (w *Watched) Put(ctx context.Context, name string, r io.Reader) error {
 	w.call(1)
 	defer w.call(-1)
-	if _, whole := r.(interface{ Len() int }); !whole { // which a store may want to know
+	if _, whole := r.(interface{ Len() int }); !whole { // wrapping would hide the length
 		r = &watchedReader{r, w}
 	}
 	return w.Store.Put(ctx, name, r)

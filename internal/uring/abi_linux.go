@@ -1,11 +1,10 @@
 package uring
 
-// The kernel's part of the interface, from linux/io_uring.h. A program puts operations into
-// the submission queue (sq), and the kernel puts their results into the completion queue (cq).
-// Both are memory that the program and the kernel share.
+// Definitions from linux/io_uring.h. The submission (sq) and completion (cq) queues are shared with
+// the kernel.
 
 const (
-	opsMax = 16 // with one call; a power of two
+	opsMax = 16 // per system call; a power of two
 
 	opSend = 26 // IORING_OP_SEND
 	opRecv = 27 // IORING_OP_RECV
@@ -16,7 +15,7 @@ const (
 	offsetSQEs     = 0x10000000  // IORING_OFF_SQES
 )
 
-// params is struct io_uring_params: the kernel fills in where everything lies.
+// params is struct io_uring_params.
 type params struct {
 	sqEntries, cqEntries             uint32
 	flags, sqThreadCPU, sqThreadIdle uint32
@@ -51,6 +50,6 @@ type sqe struct {
 // cqe is struct io_uring_cqe, an entry of the completion queue.
 type cqe struct {
 	userData uint64
-	result   int32 // or an error number below zero
+	result   int32 // negative errno on failure
 	_        uint32
 }

@@ -1,19 +1,8 @@
-// Package uring sends or receives on many sockets with one system call, by Linux' io_uring.
+// Package uring batches socket sends and receives with Linux io_uring, amortizing the cost of a
+// system call (0.1 to 1 µs, plus TLB and cache misses) over up to 16 sockets.
 //
-// Entering the kernel costs 0.1 to 1 µs, and more where the processor loses its address
-// translations; the code that runs after it begins with cold caches. So a server with hundreds
-// of clients gains when it enters the kernel once for sixteen of them.
+// Operations never block: a socket that is not ready yields EAGAIN. Descriptors and buffers
+// therefore need to stay valid only during the call.
 //
-// No operation waits. A socket that cannot take or give data now gets the error EAGAIN. So no
-// operation outlives the call that began it, and descriptors and buffers need to last no
-// longer either.
-//
-// Old kernels have no io_uring, and many containers forbid it. New then returns an error.
-//
-// # Files
-//
-//	op.go         one operation
-//	ring_….go     the ring, by system
-//	abi_linux.go  the kernel's part
-//	race_….go     for the race detector
+// New fails on old kernels and in containers that forbid io_uring.
 package uring

@@ -4,9 +4,8 @@ package uring
 
 import "syscall"
 
-// The race detector assumes that a write to a socket happens before a read from one, but it
-// sees ordinary system calls only. So it gets calls that transfer nothing. Their errors do not
-// matter: the operations themselves report the same.
+// The race detector orders socket writes before reads, but sees only ordinary system calls.
+// Zero-length calls provide those edges. The real operations report any errors.
 
 func beforeSend(ops []Op) {
 	for i := range ops {

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Ring gives operations to the kernel. One goroutine at a time may use it.
+// Ring is an io_uring instance. It is not safe for concurrent use.
 type Ring struct {
 	fd   int
 	maps [2][]byte // shared with the kernel: both queues, and the entries of the submission queue
@@ -26,7 +26,7 @@ type Ring struct {
 	inKernel []Op
 }
 
-// New makes a ring, or says why this machine has none.
+// New returns a ring, or an error if io_uring is unavailable.
 func New() (*Ring, error) {
 	r := &Ring{fd: -1}
 	err := r.open()
@@ -60,7 +60,7 @@ func (r *Ring) open() error {
 		}
 	}
 	at := func(offset uint32) unsafe.Pointer { return unsafe.Pointer(&r.maps[0][offset]) }
-	for i := range p.sqEntries { // the kernel wants an index of the entries; here entry i is at i
+	for i := range p.sqEntries { // identity mapping for the index array
 		*(*uint32)(at(p.sq.array + i*4)) = i
 	}
 	r.sqTail, r.cqHead, r.cqTail = (*uint32)(at(p.sq.tail)), (*uint32)(at(p.cq.head)), (*uint32)(at(p.cq.tail))
@@ -86,7 +86,7 @@ func (r *Ring) selfTest() error {
 	return err
 }
 
-// Close gives the ring's memory and descriptor back to the kernel.
+// Close releases the ring's memory and descriptor.
 func (r *Ring) Close() (err error) {
 	for _, m := range r.maps {
 		if m != nil {
@@ -100,19 +100,19 @@ func (r *Ring) Close() (err error) {
 	return err
 }
 
-// Send writes each Buf to its socket, as far as the socket takes it at once.
+// Send writes each Buf without blocking. Writes may be partial.
 func (r *Ring) Send(ops []Op) {
 	beforeSend(ops)
 	r.submit(opSend, ops)
 }
 
-// Recv reads into each Buf what its socket has. N is 0 at the end of input.
+// Recv reads available data into each Buf. N is 0 at EOF.
 func (r *Ring) Recv(ops []Op) {
 	r.submit(opRecv, ops)
 	afterRecv(ops)
 }
 
-// submit has the kernel do ops, as many at a time as the queue holds.
+// submit runs ops in queue-sized batches.
 func (r *Ring) submit(opcode uint8, ops []Op) {
 	r.inKernel = ops
 	for len(ops) > 0 {
@@ -123,7 +123,7 @@ func (r *Ring) submit(opcode uint8, ops []Op) {
 	r.inKernel = nil
 }
 
-// enter has the kernel do ops, which fit into the queue, and returns when all are done.
+// enter runs one batch and waits for all completions.
 func (r *Ring) enter(opcode uint8, ops []Op) {
 	tail := *r.sqTail
 	for i := range ops {
@@ -136,13 +136,13 @@ func (r *Ring) enter(opcode uint8, ops []Op) {
 	}
 	atomic.StoreUint32(r.sqTail, tail+uint32(len(ops)))
 	for begun, done := 0, 0; done < len(ops); done += r.collect(ops) {
-		// A raw call does not tell Go's scheduler. That is fine, since it takes microseconds.
+		// The call takes microseconds, so bypassing the scheduler is safe.
 		n, _, errno := unix.RawSyscall6(unix.SYS_IO_URING_ENTER, uintptr(r.fd), uintptr(len(ops)-begun), uintptr(len(ops)-done), enterGetEvents, 0, 0)
 		switch errno {
 		case 0:
 			begun += int(n)
 		case unix.EINTR:
-		default: // mostly no memory; the kernel has not touched the other sockets
+		default: // usually ENOMEM; the remaining operations were not started
 			for i := range ops[begun:] {
 				ops[begun+i].Err = unix.EAGAIN
 			}
@@ -152,7 +152,7 @@ func (r *Ring) enter(opcode uint8, ops []Op) {
 	}
 }
 
-// collect takes the results that are there, and returns how many.
+// collect consumes available completions and returns their count.
 func (r *Ring) collect(ops []Op) int {
 	head, tail := *r.cqHead, atomic.LoadUint32(r.cqTail)
 	for i := head; i != tail; i++ {

@@ -12,19 +12,17 @@ import (
 	"time"
 )
 
-// Certificates are the files, in PEM, that a node proves its name with. Both sides of a
-// connection have to: one authority signs for all nodes, and the certificate of each has
-// the URI scrip://CLUSTER/NAME among its names.
-//
-// The files are read again at every handshake, so that new ones count without a restart.
+// Certificates names the PEM files for mutual TLS. One certificate authority signs for all nodes,
+// and each certificate must include the URI scrip://CLUSTER/NAME. The files are reloaded at every
+// handshake, so rotation needs no restart.
 type Certificates struct {
 	Certificate string
 	Key         string
 	Authority   string
 }
 
-// keeper has the last files that could be read: a handshake that comes while somebody
-// replaces them goes on with those.
+// keeper reloads certificates, falling back to the last readable set while the files are being
+// replaced.
 type keeper struct {
 	files Certificates
 	warn  func(error)
@@ -69,7 +67,7 @@ func (c Certificates) read() (*tls.Certificate, *x509.CertPool, error) {
 	return &own, roots, nil
 }
 
-// verify checks a certificate, which the ones between it and an authority follow.
+// verify verifies a leaf certificate followed by its intermediates.
 func verify(chain []*x509.Certificate, roots *x509.CertPool) error {
 	between := x509.NewCertPool()
 	for _, c := range chain[1:] {
@@ -79,17 +77,16 @@ func verify(chain []*x509.Certificate, roots *x509.CertPool) error {
 	return err
 }
 
-// isOfAnother reports that a certificate is of an authority that is not known here.
 func isOfAnother(err error) bool {
 	var unknown x509.UnknownAuthorityError
 	return errors.As(err, &unknown)
 }
 
-// refusedCertificate is what the other side of a handshake is told when it fails in verify. The
-// library has no type for it.
+// refusedCertificate is the error seen when the peer rejects our certificate. crypto/tls has no
+// type for it.
 const refusedCertificate = "remote error: tls: bad certificate"
 
-// explain says what an operator can do about an error of a handshake.
+// explain adds operator guidance to a handshake error.
 func (t *TCP) explain(err error) error {
 	if t.keeper == nil || err == nil || !strings.Contains(err.Error(), refusedCertificate) {
 		return err
@@ -110,21 +107,20 @@ func (k *keeper) newest() (*tls.Certificate, *x509.CertPool) {
 	return own, roots
 }
 
-// end is when this node's certificate is no longer valid.
 func (k *keeper) end() time.Time {
 	own, _ := k.newest()
 	return own.Leaf.NotAfter
 }
 
-// config is for one handshake, of either side. Names are checked by nodeOf, not by host
-// names: a node may move to another address.
+// config returns the configuration for one client or server handshake. TCP.proves checks node names
+// instead of host names, since addresses can change.
 func (k *keeper) config() *tls.Config {
 	own, roots := k.newest()
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS13,
 		Certificates:       []tls.Certificate{*own},
 		ClientAuth:         tls.RequireAnyClientCert,
-		InsecureSkipVerify: true, // VerifyConnection does it, for both sides the same
+		InsecureSkipVerify: true, // VerifyConnection verifies on both sides
 		VerifyConnection: func(s tls.ConnectionState) error {
 			if len(s.PeerCertificates) == 0 {
 				return errors.New("the peer has no certificate")
@@ -149,7 +145,7 @@ func names(c *x509.Certificate, cluster, name string) bool {
 	return false
 }
 
-// namedIn is whom a certificate is for, which nothing proves yet.
+// namedIn returns a certificate's claimed, unverified identity.
 func namedIn(c *x509.Certificate) string {
 	for _, u := range c.URIs {
 		if u.Scheme == "scrip" {

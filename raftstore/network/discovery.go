@@ -8,29 +8,28 @@ import (
 	"time"
 )
 
-// Caller is who asks, and who answers: a node that is not, or not yet, of the same cluster.
-// With TLS its certificate proves the name.
+// Caller identifies the other party in discovery, which need not be a cluster member. With TLS,
+// Name is authenticated.
 type Caller struct {
-	Cluster string // empty while it has none
-	Node    string // its id; empty while it has none
+	Cluster string // empty until assigned
+	Node    string // node ID; empty until assigned
 	Name    string
-	Address string // where others reach it
-	life    uint64 // drawn when its process began
+	Address string // advertised address
+	life    uint64 // random per process
 }
 
-// discoveryLimit is for a question and its answer.
+// discoveryLimit covers a request and its response.
 const discoveryLimit = 10 * time.Second
 
-// Discover asks the node at an address, whatever cluster it is of. So a new node finds the cluster
-// that it becomes a part of, and one whose others have moved finds them again. An answer that
-// the other side refuses is ErrRefused.
+// Discover sends a request to the node at address, regardless of its cluster. Nodes use it to find
+// a cluster to join, or peers that have moved. A rejection wraps ErrRefused.
 func (t *TCP) Discover(ctx context.Context, address string, question []byte) (Caller, []byte, error) {
 	c, raw, h, err := t.call(ctx, address, func(h hello) string { return h.judgeVersion(t.me()) }, forDiscovery)
 	if err != nil {
 		return Caller{}, nil, err
 	}
 	defer t.drop(raw)
-	defer context.AfterFunc(ctx, func() { _ = raw.Close() })() // ends what waits below
+	defer context.AfterFunc(ctx, func() { _ = raw.Close() })() // unblocks the I/O below
 	who := h.caller()
 	if err := raw.SetDeadline(time.Now().Add(discoveryLimit)); err != nil {
 		return who, nil, err
@@ -51,8 +50,8 @@ func (t *TCP) Discover(ctx context.Context, address string, question []byte) (Ca
 
 func (h hello) caller() Caller { return Caller{h.cluster, h.node, h.name, h.address, h.life} }
 
-// Twin returns where a node runs that this one is connected to, if its process is not that of
-// who; else nothing. One that has just ended is forgotten within moments.
+// Twin returns node's address if it is connected through a different process than the given
+// caller's, and "" otherwise. A process that has just exited may briefly still count.
 func (t *TCP) Twin(node string, who Caller) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -66,11 +65,10 @@ func (t *TCP) Twin(node string, who Caller) string {
 	return t.addresses[node]
 }
 
-// IsMe reports whether a node has asked itself, by another name of its address.
+// IsMe reports whether the caller is this process, reached through an alias of its address.
 func (t *TCP) IsMe(who Caller) bool { return who.life == t.life }
 
-// Stranger returns a node of a cluster that has called this one before Open, as if it were a
-// member; false if none has.
+// Stranger returns a node that tried to connect as a cluster peer before Open, if any.
 func (t *TCP) Stranger() (Caller, bool) {
 	if h := t.stranger.Load(); h != nil {
 		return h.caller(), true
@@ -78,7 +76,6 @@ func (t *TCP) Stranger() (Caller, bool) {
 	return Caller{}, false
 }
 
-// serveDiscovery is the called side.
 func (t *TCP) serveDiscovery(c net.Conn, h hello) {
 	select {
 	case t.discoveries <- struct{}{}:
@@ -99,5 +96,5 @@ func (t *TCP) serveDiscovery(c net.Conn, h hello) {
 	if answer.Body, err = t.cfg.AnswerDiscovery(ctx, h.caller(), f.Body); err != nil {
 		answer = Frame{State: Refusal, Body: []byte(err.Error())}
 	}
-	_, _ = c.Write(AppendFrame(nil, answer)) // who hears nothing asks again
+	_, _ = c.Write(AppendFrame(nil, answer)) // the caller retries
 }

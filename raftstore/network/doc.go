@@ -1,31 +1,16 @@
-// Package network carries frames between the nodes of a cluster. A frame is a request or
-// an answer of raftstore, which gives it a meaning; this package knows only who sent it.
-//
-// A network in memory, with faults, is in internal/dev/faultnet.
+// Package network transports frames between cluster nodes. It identifies the sender and leaves
+// their meaning to raftstore. internal/dev/faultnet is an in-memory implementation with fault
+// injection.
 //
 // # Invariants
 //
-//   - N1 A frame that arrives is whole (checksum) and from the node that the Receiver is
-//     told: the handshake names it, and with TLS its certificate proves the name.
-//   - N2 A node of another cluster, or one that speaks no common version, is refused, and
-//     both sides can read why.
-//   - N3 Two nodes have one connection for all groups. Snapshots have their own, so that
-//     they hold up neither heartbeats nor votes.
-//   - N4 Send never waits for the network: a full queue is an error, and so is a node that
-//     cannot be reached. A frame that was taken may be lost; then its sender is told by
-//     Receiver.Lost, or hears nothing.
-//   - N5 Without TLS nothing leaves the machine, unless Config.Insecure says so.
-//
-// # Files
-//
-//	network.go      Network, which raftstore uses, and Receiver, which it is for it
-//	frame.go        the bytes of a frame
-//	hello.go        the bytes of the handshake
-//	handshake.go    who is let in
-//	tcp.go          Network over TCP: the listener
-//	link.go         the one connection to another node, and its queue
-//	stream.go       a connection of its own for a snapshot
-//	discovery.go    what a node may ask that is no member yet
-//	certificate.go  TLS with certificates that are read again at every handshake
-//	status.go       how many nodes are connected
+//   - N1 A delivered frame has a valid checksum and comes from the reported node. The handshake
+//     names the node, and with TLS its certificate authenticates the name.
+//   - N2 A node from another cluster, or without a common protocol version, is rejected, and both
+//     sides see the reason.
+//   - N3 Two nodes share one connection for all groups. Snapshots use their own, so they delay
+//     neither heartbeats nor votes.
+//   - N4 Send never blocks: a full queue or an unreachable node is an error. An accepted frame may
+//     be lost, with or without a call to Receiver.Lost.
+//   - N5 Without TLS only loopback addresses are used, unless TCPConfig.Insecure is set.
 package network

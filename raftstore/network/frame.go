@@ -10,34 +10,34 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// Frame is a request, or the answer to one. On the wire, little endian:
+// Frame is a request or response. The wire format is little endian:
 //
 //	version u8 | kind u8 | state u8 | 0 u8 | group u32 | call u64 | patience u32 ms |
 //	length u32 | crc32c u32 | body
 //
-// The crc covers all that stands before it, and the body. Golden in frame_test.go.
+// The CRC covers the preceding fields and the body. frame_test.go has golden bytes.
 type Frame struct {
 	Kind  uint8
 	State State
 	Group uint32
-	// Call is the same in a request and its answer.
+	// Call matches a response to its request.
 	Call uint64
-	// Patience is how long the sender of a request waits for the answer.
+	// Patience is the request's timeout.
 	Patience time.Duration
 	Body     []byte
 }
 
-// State says what a frame is.
+// State distinguishes requests from responses.
 type State uint8
 
 const (
-	// Request asks something.
+	// Request marks a request.
 	Request State = 0
-	// Answer has what was asked for.
+	// Answer marks a successful response.
 	Answer State = 1
-	// Refusal says in words why there is no answer.
+	// Refusal marks an error response, whose body is the message.
 	Refusal State = 2
-	// wanted asks for the body of a stream.
+	// wanted requests a stream's body.
 	wanted State = 3
 )
 
@@ -45,12 +45,12 @@ const (
 	frameVersion = 1
 	headerSize   = 28
 	headerSumAt  = headerSize - 4
-	// BodyBytesMax is what a body may have: a batch of log entries of 4 MiB, which one
-	// command of 1 MiB may exceed, with room.
+	// BodyBytesMax limits a frame's body. It fits 4 MiB of log entries plus a 1 MiB command, with
+	// headroom.
 	BodyBytesMax = 8 << 20
 )
 
-// ErrCorrupt: the bytes do not verify. The connection that they came from is closed.
+// ErrCorrupt means that a frame failed verification. Its connection is closed.
 var ErrCorrupt = errors.New("corrupt frame")
 
 // AppendFrame encodes f.
@@ -65,7 +65,7 @@ func AppendFrame(dst []byte, f Frame) []byte {
 	return append(dst, f.Body...)
 }
 
-// ReadFrame reads one frame. The body is the caller's.
+// ReadFrame reads one frame. The caller owns the body.
 func ReadFrame(r io.Reader) (Frame, error) {
 	var head [headerSize]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {

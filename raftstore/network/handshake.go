@@ -13,7 +13,6 @@ import (
 	"time"
 )
 
-// answer is the called side of a handshake.
 func (t *TCP) answer(raw net.Conn) (net.Conn, hello, error) {
 	if err := raw.SetDeadline(time.Now().Add(handshakeLimit)); err != nil {
 		return nil, hello{}, err
@@ -42,7 +41,7 @@ func (t *TCP) answer(raw net.Conn) (net.Conn, hello, error) {
 	return c, h, raw.SetDeadline(time.Time{})
 }
 
-// judge returns why a caller is not answered, or nothing.
+// judge returns the reason to reject an inbound connection, or "".
 func (t *TCP) judge(h hello) string {
 	switch h.purpose {
 	case forFrames, forStream:
@@ -67,7 +66,7 @@ func (t *TCP) hello(p purpose, refusal string) hello {
 	}
 }
 
-// proves returns why a certificate does not prove the name of the node that says h.
+// proves returns the reason the peer's certificate does not match h, or "".
 func (t *TCP) proves(c net.Conn, h hello) string {
 	s, ok := c.(*tls.Conn)
 	if !ok {
@@ -81,7 +80,7 @@ func (t *TCP) proves(c net.Conn, h hello) string {
 	known := t.names[h.node]
 	t.mu.Unlock()
 	if known == h.node && h.purpose == forDiscovery {
-		return "" // it was removed, and another one may have its name: it may ask what became of it
+		return "" // a removed node may query its status, even if its name was reused
 	}
 	if known != "" && known != name {
 		return fmt.Sprintf("the certificate is for node %s, and %s is node %s", name, h.node, known)
@@ -89,7 +88,7 @@ func (t *TCP) proves(c net.Conn, h hello) string {
 	return ""
 }
 
-// CertifiedCluster is the cluster that this node's certificate is for; empty without TLS.
+// CertifiedCluster returns the cluster named in this node's certificate, or "" without TLS.
 func (t *TCP) CertifiedCluster() string {
 	if t.keeper == nil {
 		return ""
@@ -98,7 +97,7 @@ func (t *TCP) CertifiedCluster() string {
 	return clusterOf(own.Leaf)
 }
 
-// CertificateEnd is until when this node can prove its name; false without TLS.
+// CertificateEnd returns the expiry of this node's certificate, or false without TLS.
 func (t *TCP) CertificateEnd() (time.Time, bool) {
 	if t.keeper == nil {
 		return time.Time{}, false
@@ -106,7 +105,7 @@ func (t *TCP) CertificateEnd() (time.Time, bool) {
 	return t.keeper.end(), true
 }
 
-// dial is the calling side of a handshake.
+// dial connects to a node and performs the handshake.
 func (t *TCP) dial(ctx context.Context, node string, p purpose) (c, raw net.Conn, h hello, err error) {
 	t.mu.Lock()
 	address := t.addresses[node]
@@ -117,7 +116,7 @@ func (t *TCP) dial(ctx context.Context, node string, p purpose) (c, raw net.Conn
 	return t.call(ctx, address, func(h hello) string { return h.judge(t.me(), node) }, p)
 }
 
-// call dials an address. judge returns why who answers there cannot be talked to.
+// call dials an address. The callback returns a reason to reject the peer, or "".
 func (t *TCP) call(ctx context.Context, address string, judge func(hello) string, p purpose) (c, raw net.Conn, h hello, err error) {
 	if err := t.mayUse(address); err != nil {
 		return nil, nil, h, fmt.Errorf("%w: %w", ErrUnreachable, err)
@@ -139,8 +138,8 @@ func (t *TCP) call(ctx context.Context, address string, judge func(hello) string
 	return c, raw, h, nil
 }
 
-// notANode says what is wrong where something listens that does not speak as a node. Most often
-// somebody gave --join the address of the API. Other calls go to nodes that were known to be there.
+// notANode explains a discovery handshake with something other than a node, usually because --join
+// was given the API address.
 func notANode(p purpose, err error) error {
 	var plain tls.RecordHeaderError
 	switch {

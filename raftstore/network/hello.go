@@ -10,22 +10,21 @@ import (
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
 
-// hello is what each side of a new connection says first; the side that was called says
-// it second. Little endian:
+// hello is the handshake message, sent by the client and then the server. Little endian:
 //
-//	magic "SCRIPNET" | length u16 | body | crc32c u32 of all before it
-//	body: oldest version u16 | newest version u16 | purpose u8 | life u64 |
-//	      cluster, node, address, refusal and name, each with its length as uvarint
+//	magic "SCRIPNET" | length u16 | body | crc32c u32 of the preceding bytes
+//	body: oldest version u16 | newest version u16 | purpose u8 | incarnation u64 |
+//	      cluster, node, address, rejection and name, each with a uvarint length
 //
-// Every version reads this much of every hello. What later versions add stands behind it.
+// Later versions may only append fields.
 type hello struct {
-	oldest, newest uint16 // versions of frames and their bodies that this side speaks
+	oldest, newest uint16 // supported protocol versions
 	purpose        purpose
-	life           uint64 // drawn when the process began
+	life           uint64 // random per process
 	cluster, node  string
-	address        string // where others reach this node
-	refusal        string // why the called side does not go on; empty if it does
-	name           string // by which people know the node
+	address        string // advertised address
+	refusal        string // set if the server rejects the connection
+	name           string // human-readable name
 }
 
 type purpose uint8
@@ -45,7 +44,6 @@ const (
 	newestVersion = 1
 )
 
-// errNotScrip: something else has called, or was called.
 var errNotScrip = errors.New("the peer does not speak Scrip's protocol")
 
 func appendHello(dst []byte, h hello) []byte {
@@ -65,7 +63,7 @@ func appendHello(dst []byte, h hello) []byte {
 	return binary.LittleEndian.AppendUint32(dst, crc32c.Sum(dst[start:]))
 }
 
-// readHello reads one. An error wraps errNotScrip where the bytes are of another protocol.
+// readHello returns errNotScrip if the bytes belong to another protocol.
 func readHello(r io.Reader) (hello, error) {
 	head := make([]byte, 10)
 	if _, err := io.ReadFull(r, head); err != nil {
@@ -93,8 +91,8 @@ func readHello(r io.Reader) (hello, error) {
 	return h, nil
 }
 
-// judge returns why a node that says h cannot be talked to, or nothing. expected is the node
-// that was called; empty on the side that was.
+// judge returns the reason to reject the peer, or "". expected is the dialed node, and is empty on
+// the server.
 func (h hello) judge(self Self, expected string) string {
 	if refusal := h.judgeVersion(self); refusal != "" {
 		return refusal

@@ -11,28 +11,28 @@ import (
 	"time"
 )
 
-// link is the connection to one other node (N3). Either side may have made it. One
-// goroutine owns it and writes; another one reads.
+// link is the connection to one peer (N3), dialed by either side. One goroutine owns and writes it,
+// and another reads.
 type link struct {
 	t      *TCP
-	ctx    context.Context // ends with the network, or when the node is forgotten
+	ctx    context.Context // canceled by Close or Forget
 	cancel context.CancelFunc
 	node   string
-	keep   bool // connected also while nothing is sent
+	keep   bool // stay connected while idle
 
 	out     chan Frame
 	queued  atomic.Int64 // bytes of the bodies in out
-	offered chan *conn   // made by the other node
-	broken  chan *conn   // told by the reader
-	// down is until when nothing is tried, unix ns; 0 while there is a connection.
+	offered chan *conn   // dialed by the peer
+	broken  chan *conn   // reported by the reader
+	// down is the end of the reconnect backoff in Unix ns, or 0 while connected.
 	down   atomic.Int64
 	reason atomic.Pointer[error] // why the last attempt failed
-	// talksTo is the life of the process that there is a connection to; 0 for none.
+	// talksTo is 0 while disconnected.
 	talksTo atomic.Uint64
 
-	// Of run alone.
+	// Owned by run.
 	now      *conn
-	life     uint64 // of the process that the node was last
+	life     uint64 // last seen
 	failures int
 	buf      []byte
 }
@@ -40,28 +40,27 @@ type link struct {
 type conn struct {
 	net.Conn
 	raw     net.Conn
-	by      string // who made it
-	life    uint64 // of the other node's process
+	by      string // the dialing node
+	life    uint64
 	since   time.Time
-	unheard atomic.Int64 // unix ns of the first frame that was sent since something came
+	unheard atomic.Int64 // first send since the last receive, Unix ns
 }
 
-// Bounds of a link.
+// Link limits.
 const (
 	queueFramesMax = 1024
 	queueBytesMax  = 4 * BodyBytesMax
-	// writeBytes are gathered for one system call.
+	// writeBytes is the amount batched per system call.
 	writeBytes = 64 << 10
-	// silenceMax is how long a node may send nothing while frames go to it. TCP itself
-	// would try a broken connection for a quarter of an hour.
+	// silenceMax is how long a peer may stay silent while frames are sent to it. TCP alone would
+	// take 15 minutes to give up.
 	silenceMax = 3 * time.Second
-	// raceTime is in which two nodes may have called each other at once.
+	// raceTime is the window in which two connections count as a simultaneous dial.
 	raceTime = 2 * time.Second
 	retryMin = 20 * time.Millisecond
 	retryMax = time.Second
 )
 
-// link returns the one to a node.
 func (t *TCP) link(node string) (*link, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -85,7 +84,7 @@ func (t *TCP) linkLocked(node string) (*link, error) {
 	return l, nil
 }
 
-// makeWayLocked ends a link to a node that is not connected and has no name here: one that has called, and is no member.
+// makeWayLocked evicts one link to a disconnected non-member.
 func (t *TCP) makeWayLocked() bool {
 	for node, l := range t.links {
 		if t.names[node] == "" && l.talksTo.Load() == 0 {
@@ -118,7 +117,7 @@ func (t *TCP) Send(node string, f Frame) error {
 	}
 }
 
-// Failure is why the last attempt to reach a node has failed; nil once one has not.
+// Failure returns the error of the last connection attempt to node, or nil.
 func (t *TCP) Failure(node string) error {
 	t.mu.Lock()
 	l := t.links[node]
@@ -129,7 +128,7 @@ func (t *TCP) Failure(node string) error {
 	return *l.reason.Load()
 }
 
-// offer hands over a connection that the other node has made.
+// offer passes an inbound connection to run.
 func (l *link) offer(c *conn) {
 	select {
 	case l.offered <- c:
@@ -169,8 +168,8 @@ func (l *link) run() {
 	}
 }
 
-// consider takes a new connection, unless it is the surplus of two nodes that called each
-// other at once: both keep the one that the node with the smaller id has made.
+// consider adopts a new connection. After a simultaneous dial, both sides keep the one dialed by
+// the smaller node ID.
 func (l *link) consider(c *conn) {
 	old := l.now
 	if old != nil && old.life == c.life && old.by < c.by && time.Since(old.since) < raceTime {
@@ -210,8 +209,7 @@ func (l *link) read(c *conn) {
 	}
 }
 
-// lose ends the connection and tries at once to make another: a refusal tells that the
-// process is gone.
+// lose drops the connection and redials at once; ECONNREFUSED reveals that the peer has exited.
 func (l *link) lose() {
 	l.t.drop(l.now.raw)
 	l.now = nil
@@ -239,7 +237,7 @@ func (l *link) connect() bool {
 	return false
 }
 
-// write sends f and what waits behind it.
+// write sends f along with other queued frames.
 func (l *link) write(f Frame) {
 	l.buf = l.buf[:0]
 	for more := true; more; {
@@ -256,7 +254,7 @@ func (l *link) write(f Frame) {
 	}
 	switch {
 	case l.now != nil:
-	case l.down.Load() > time.Now().UnixNano(): // since Send looked
+	case l.down.Load() > time.Now().UnixNano(): // went down after Send checked
 		l.t.receiver.Lost(l.node, false, *l.reason.Load())
 		return
 	case !l.connect():

@@ -6,51 +6,49 @@ import (
 	"io"
 )
 
-// Network connects one node to the others of its cluster. Its methods may be called from
-// any number of goroutines.
+// Network connects a node to its peers. It is safe for concurrent use.
 type Network interface {
-	// Open begins to receive, as the given node. It is called once.
+	// Open starts receiving as the given node. It is called once.
 	Open(self Self, r Receiver) error
-	// Send hands over a frame for a node and does not wait (N4). The body is the
-	// network's from then on. A frame for which it returns an error never arrives.
+	// Send queues a frame without blocking (N4) and takes ownership of its body. If it returns an
+	// error, the frame is never delivered.
 	Send(node string, f Frame) error
-	// Stream sends a request with a long body over a connection of its own, and returns
-	// the answer. The body is read only if the other node wants it.
+	// Stream sends a request with a large body on a dedicated connection and returns the response.
+	// The body is read only if the peer requests it.
 	Stream(ctx context.Context, node string, f Frame, body io.Reader) (Frame, error)
-	// Close ends all connections. Nothing is received after it has returned.
+	// Close closes all connections. Nothing is delivered after it returns.
 	Close() error
 }
 
-// Self is how a node introduces itself.
+// Self is a node's identity in handshakes.
 type Self struct {
 	Cluster string
 	Node    string
 }
 
-// Receiver gets what other nodes send. Receive and Lost are called from goroutines that
-// carry everything else too, so they return at once.
+// Receiver handles traffic from peers. Receive and Lost run on connection goroutines and must not
+// block.
 type Receiver interface {
-	// Receive gets a frame. Its body is the receiver's.
+	// Receive handles a frame and takes ownership of its body.
 	Receive(from string, f Frame)
-	// ReceiveStream gets a request with a long body, and returns the answer. Reading
-	// the body asks the sender for it.
+	// ReceiveStream handles a streamed request and returns the response. The first read of body
+	// requests it from the sender.
 	ReceiveStream(ctx context.Context, from string, f Frame, body io.Reader) Frame
-	// Lost tells that the connection to a node is broken: what was sent and not answered
-	// will not be. ended means that the node's process is gone, since a new connection
-	// was refused.
+	// Lost reports a broken connection, whose pending requests will get no response. ended means
+	// that the peer's process has exited.
 	Lost(node string, ended bool, why error)
 }
 
 // Errors of Send and Stream. Whatever Stream returns, the request may have arrived.
 var (
-	// ErrQueueFull: too much waits for this node (P10).
+	// ErrQueueFull means that the peer's send queue is full (P10).
 	ErrQueueFull = errors.New("the queue to the node is full")
-	// ErrUnreachable: there is no connection to the node, and none could be made.
+	// ErrUnreachable means that no connection could be established.
 	ErrUnreachable = errors.New("the node cannot be reached")
-	// ErrBroken: the connection to the node has ended.
+	// ErrBroken means that the connection was lost.
 	ErrBroken = errors.New("the connection is broken")
-	// ErrClosed: this network was closed.
+	// ErrClosed means that the network is closed.
 	ErrClosed = errors.New("the network is closed")
-	// ErrRefused: the other node, or this one, refused the connection. The text says why.
+	// ErrRefused means that either side rejected the connection.
 	ErrRefused = errors.New("the connection was not accepted")
 )

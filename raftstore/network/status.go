@@ -1,6 +1,6 @@
 package network
 
-// Connected counts the nodes that there is a connection to.
+// Connected returns the number of connected peers.
 func (t *TCP) Connected() (n int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -9,23 +9,23 @@ import (
 	"time"
 )
 
-// streamSilence is how long either side of a stream may not take or send a byte of its
-// body. The answer may take longer: the snapshot is loaded before it.
+// streamSilence is the idle timeout for a stream's body. The response may take longer, since the
+// snapshot is loaded first.
 const streamSilence = 10 * time.Second
 
 // Stream implements Network.
 //
-//	caller   handshake, request      ->
-//	called                           <-  wanted, or the answer
-//	caller   the body                ->
-//	called                           <-  the answer
+//	client  handshake, request
+//	server  a request for the body, or an early response
+//	client  body
+//	server  response
 func (t *TCP) Stream(ctx context.Context, node string, f Frame, body io.Reader) (Frame, error) {
 	c, raw, _, err := t.dial(ctx, node, forStream)
 	if err != nil {
 		return Frame{}, err
 	}
 	defer t.drop(raw)
-	defer context.AfterFunc(ctx, func() { _ = raw.Close() })() // ends what waits below
+	defer context.AfterFunc(ctx, func() { _ = raw.Close() })() // unblocks the I/O below
 	if _, err := c.Write(AppendFrame(nil, f)); err != nil {
 		return Frame{}, fmt.Errorf("%w: %w", ErrUnreachable, err)
 	}
@@ -41,7 +41,6 @@ func (t *TCP) Stream(ctx context.Context, node string, f Frame, body io.Reader) 
 	return got, nil
 }
 
-// serveStream is the called side.
 func (t *TCP) serveStream(c net.Conn, node string) {
 	select {
 	case t.streams <- struct{}{}:
@@ -59,11 +58,11 @@ func (t *TCP) serveStream(c net.Conn, node string) {
 	answer := t.receiver.ReceiveStream(t.ctx, node, f, &wantedBody{c: c})
 	answer.Kind, answer.Group, answer.Call = f.Kind, f.Group, f.Call
 	if err := c.SetWriteDeadline(time.Now().Add(streamSilence)); err == nil {
-		_, _ = c.Write(AppendFrame(nil, answer)) // a caller without an answer asks again
+		_, _ = c.Write(AppendFrame(nil, answer)) // the caller retries
 	}
 }
 
-// wantedBody asks for the body when it is first read.
+// wantedBody requests the body on the first read.
 type wantedBody struct {
 	c     net.Conn
 	asked bool
@@ -79,7 +78,7 @@ func (b *wantedBody) Read(p []byte) (int, error) {
 	return patient{b.c}.Read(p)
 }
 
-// patient gives every read and write of a connection its own time.
+// patient renews the deadline before every read and write.
 type patient struct{ net.Conn }
 
 func (p patient) Read(b []byte) (int, error) {

@@ -16,24 +16,25 @@ import (
 	"github.com/scrip-engine/scrip/internal/loglimit"
 )
 
-// TCPConfig of a TCP network. Listen is required.
+// TCPConfig configures a TCP network. Listen is required.
 type TCPConfig struct {
-	// Name is by which people know this node, and what its certificate proves. Default: its id.
+	// Name is the node's human-readable name, which its certificate must match. It defaults to the
+	// node ID.
 	Name string
 	// Listen is the address, host:port, that other nodes connect to.
 	Listen string
-	// Advertise is the address that they are told. Default: the one that is listened on.
+	// Advertise is the address announced to peers. It defaults to the listener's.
 	Advertise string
-	// Peers are the addresses of other nodes, by node id. They are called at once, and so
-	// learn where this node is. What a node says of itself counts from then on.
+	// Peers maps node IDs to initial addresses, which Open dials so that peers learn this node's
+	// address. A peer's advertised address overrides its entry.
 	Peers map[string]string
-	// Certificates for TLS. Without them only loopback addresses are used (N5).
+	// Certificates enables TLS. Without it only loopback addresses are allowed (N5).
 	Certificates *Certificates
-	// Insecure allows other addresses without TLS: whoever can reach the port can then
-	// read and change everything.
+	// Insecure allows other addresses without TLS. Anyone who can reach the port can then read and
+	// change all data.
 	Insecure bool
-	// AnswerDiscovery answers who is no member yet: see Discover. It is called from any goroutine, also
-	// before Open. Without it nobody is answered.
+	// AnswerDiscovery handles Discover requests. It may be called concurrently, and before Open.
+	// Nil rejects them.
 	AnswerDiscovery func(ctx context.Context, who Caller, question []byte) (answer []byte, err error)
 	Logger          *slog.Logger
 
@@ -41,18 +42,18 @@ type TCPConfig struct {
 	Knocked func(ctx context.Context, who Caller, question []byte) (answer []byte, err error)
 }
 
-// Bounds of a TCP network.
+// TCP limits.
 const (
 	// handshakeLimit is enough for TLS between continents.
 	handshakeLimit = 5 * time.Second
 	dialLimit      = time.Second
-	// handshakesMax bounds connections that have not said who they are.
+	// handshakesMax limits unidentified connections.
 	handshakesMax = 32
-	// streamsMax: a node gets few snapshots at once, and each is written to disk.
+	// streamsMax is small because each inbound snapshot is written to disk.
 	streamsMax = 4
-	// discoveriesMax: few nodes begin at once, and each asks again.
+	// discoveriesMax is small because few nodes start at once, and they retry.
 	discoveriesMax = 8
-	// linksMax is far above any number of nodes that raft is good for. Those of nodes that are gone make way.
+	// linksMax is far above any practical cluster size. Stale links are evicted.
 	linksMax = 64
 )
 
@@ -63,7 +64,7 @@ type TCP struct {
 	keeper   *keeper // nil without TLS
 	life     uint64
 	self     atomic.Pointer[Self]  // nil before Open
-	stranger atomic.Pointer[hello] // who has called before that
+	stranger atomic.Pointer[hello] // last peer to connect before Open
 	receiver Receiver
 
 	ctx         context.Context
@@ -84,7 +85,7 @@ type TCP struct {
 
 var _ Network = (*TCP)(nil)
 
-// NewTCP listens. Discovery is answered at once, other connections after Open.
+// NewTCP starts listening. It serves discovery immediately, and other connections after Open.
 func NewTCP(cfg TCPConfig) (*TCP, error) {
 	if cfg.AnswerDiscovery == nil {
 		cfg.AnswerDiscovery = cfg.Knocked
@@ -125,7 +126,6 @@ func NewTCP(cfg TCPConfig) (*TCP, error) {
 	return t, nil
 }
 
-// advertises returns why other nodes could not be told where this one is.
 func (c TCPConfig) advertises() error {
 	a, err := net.ResolveTCPAddr("tcp", c.Listen)
 	if err == nil && c.Advertise == "" && (a.IP == nil || a.IP.IsUnspecified()) {
@@ -134,7 +134,7 @@ func (c TCPConfig) advertises() error {
 	return err
 }
 
-// mayUse keeps what is not encrypted on this machine (N5).
+// mayUse restricts unencrypted traffic to loopback (N5).
 func (t *TCP) mayUse(address string) error {
 	if t.keeper != nil || t.cfg.Insecure {
 		return nil
@@ -149,17 +149,17 @@ func (t *TCP) mayUse(address string) error {
 	return nil
 }
 
-// Address is what other nodes are told.
+// Address returns the advertised address.
 func (t *TCP) Address() string { return t.cfg.Advertise }
 
-// SetPeer tells where a node is reached.
+// SetPeer sets a node's address.
 func (t *TCP) SetPeer(node, address string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.addresses[node] = address
 }
 
-// Forget ends what there is of a node that is listed no more. It may come again.
+// Forget drops a node's connection, address and name. The node may reconnect.
 func (t *TCP) Forget(node string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -172,14 +172,14 @@ func (t *TCP) Forget(node string) {
 	}
 }
 
-// SetName tells the name of a node. Whoever has the certificate of another name is not this node.
+// SetName sets the name that a node's certificate must match.
 func (t *TCP) SetName(node, name string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.names[node] = name
 }
 
-// me is this node; without a cluster and an id before Open.
+// me returns this node's identity, which is zero before Open.
 func (t *TCP) me() Self {
 	if self := t.self.Load(); self != nil {
 		return *self
@@ -187,7 +187,6 @@ func (t *TCP) me() Self {
 	return Self{}
 }
 
-// name is what this node is called.
 func (t *TCP) name() string { return cmp.Or(t.cfg.Name, t.me().Node) }
 
 // Open begins to accept connections.
@@ -231,14 +230,14 @@ func (t *TCP) Close() error {
 	t.cancel()
 	err := t.listener.Close()
 	for c := range t.open {
-		_ = c.Close() // whoever uses it finds out
+		_ = c.Close() // its user gets an I/O error
 	}
 	t.mu.Unlock()
 	t.loops.Wait()
 	return err
 }
 
-// keep notes an open connection, for Close.
+// keep registers a connection for Close.
 func (t *TCP) keep(c net.Conn) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -254,7 +253,7 @@ func (t *TCP) drop(c net.Conn) {
 	t.mu.Lock()
 	delete(t.open, c)
 	t.mu.Unlock()
-	_ = c.Close() // what was lost with it is told by Lost
+	_ = c.Close() // Lost reports any dropped frames
 }
 
 func (t *TCP) accept() {
@@ -274,7 +273,7 @@ func (t *TCP) accept() {
 		select {
 		case t.handshakes <- struct{}{}:
 		default:
-			_ = c.Close() // too many that have not said who they are (P10)
+			_ = c.Close() // too many pending handshakes (P10)
 			continue
 		}
 		if !t.keep(c) {
@@ -284,7 +283,6 @@ func (t *TCP) accept() {
 	}
 }
 
-// welcome is the called side of a handshake.
 func (t *TCP) welcome(raw net.Conn) {
 	c, h, err := t.answer(raw)
 	<-t.handshakes
@@ -313,8 +311,7 @@ func (t *TCP) welcome(raw net.Conn) {
 	l.offer(&conn{Conn: c, raw: raw, by: h.node, life: h.life, since: time.Now()})
 }
 
-// hostOf is the machine of a caller. The port is another one at each call, and would make each
-// line a new one.
+// hostOf strips the ephemeral port, which would defeat log rate limiting.
 func hostOf(a net.Addr) string {
 	host, _, err := net.SplitHostPort(a.String())
 	if err != nil {
@@ -323,7 +320,7 @@ func hostOf(a net.Addr) string {
 	return host
 }
 
-// warn writes the first of lines that repeat themselves.
+// warn logs a rate-limited warning.
 func (t *TCP) warn(text, about string, err error) {
 	if left, due := t.repeated.Due(text+about, time.Now()); due {
 		t.cfg.Logger.Warn("cluster: "+text, "about", about, "error", err, "since_last_line", left)

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// commands returns the command line as facts, from what the program says of itself.
+// commands derives CLI facts from the help text.
 func commands(p *program) (facts, error) {
 	text, err := p.help()
 	if err != nil {
@@ -44,10 +44,10 @@ var (
 	exitCode = regexp.MustCompile(`(\d+) ([^,.]+)`)
 	// flagLine is "-o, --output="text"    Print text (text,json) ($SCRIP_OUTPUT)."
 	flagLine = regexp.MustCompile(`^ +(?:-(\w), |)--([\w-]+)(?:=(".*?"|\S+))?(?:  |$)`)
-	wrapped  = regexp.MustCompile(`\n {12,}`) // a description that goes on
+	wrapped  = regexp.MustCompile(`\n {12,}`) // continuation line
 	variable = regexp.MustCompile(`\$(SCRIP_\w+)`)
 	choices  = regexp.MustCompile(`\(([\w,]+,[\w,]+)\)`)
-	// placeholder stands for a value where there is no default: FILE, HOST:PORT, @FILE, INT-64.
+	// placeholder matches the value name of a flag without a default, such as FILE or HOST:PORT.
 	placeholder = regexp.MustCompile(`^@?[A-Z][A-Z0-9:-]*$`)
 )
 
@@ -106,9 +106,8 @@ func describe(name, text string, out facts) {
 	}
 }
 
-// hidden adds the commands and flags that work though no help names them any more: that
-// is how a superseded one stays. A wrong flag behind it ends the command before it does
-// anything.
+// hidden adds deprecated commands and flags that still work but are hidden from help. A trailing
+// invalid flag prevents execution.
 func hidden(p *program, was, now facts) error {
 	const wrong = "--no-flag-has-this-name"
 	for key := range was {
@@ -132,7 +131,7 @@ func hidden(p *program, was, now facts) error {
 			continue
 		}
 		now.say("%s", key)
-		for detail := range was { // no help says them any more
+		for detail := range was { // no longer visible in help
 			if kind == "flag" && strings.HasPrefix(detail, key+" ") {
 				now[detail] = was[detail]
 			}

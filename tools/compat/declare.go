@@ -19,7 +19,7 @@ import (
 	"strings"
 )
 
-// tree is the packages of a source tree, compiled by the Go of today.
+// tree is a source tree compiled with the current toolchain.
 type tree struct {
 	module  string
 	exports map[string]string // file of export data by import path
@@ -77,13 +77,9 @@ func load(dir string) (*tree, error) {
 	return t, nil
 }
 
-// declarations writes down what a program can reach of the released packages: their
-// exported names, and of other packages of the module the types that these mention. It is
-// Go without bodies, so that any later Go can read it.
-//
-// A released package may keep its types in packages of its own, below its folder
-// internal, and name them by an alias. To a program they are the released package's, and
-// they are written so.
+// declarations records the exported API, and the module types it references, as Go source without
+// bodies so that later toolchains can read it. Types aliased from a package's internal directory
+// are attributed to that package.
 type declarations struct {
 	module string
 	seen   map[types.Object]bool
@@ -126,7 +122,7 @@ func declare(t *tree) (map[string][]byte, error) {
 	return files, nil
 }
 
-// object declares o unless that is done, and whatever its declaration mentions.
+// object declares o and its dependencies once.
 func (d *declarations) object(o types.Object) {
 	o = d.behind(o)
 	if o.Pkg() == nil || !strings.HasPrefix(o.Pkg().Path(), d.module) || d.seen[o] || o.Parent() != o.Pkg().Scope() {
@@ -149,7 +145,8 @@ func (d *declarations) owner(path string) string {
 	return path
 }
 
-// behind is the type for which o is an alias, if that is in a package of o's own, and else o.
+// behind returns the target if o aliases a type in its package's internal directory, and otherwise
+// o.
 func (d *declarations) behind(o types.Object) types.Object {
 	if _, ok := o.(*types.TypeName); !ok {
 		return o
@@ -169,8 +166,7 @@ func (d *declarations) behind(o types.Object) types.Object {
 	return target
 }
 
-// nameless says which types a program meets and cannot name: those of a package's own
-// packages for which it has no alias.
+// nameless reports internal types that appear in the API without a public alias.
 func (d *declarations) nameless(t *tree) error {
 	var missing []string
 	for o := range d.seen { // order: sorted below
@@ -263,8 +259,8 @@ func (w *writer) defined(o *types.TypeName, t *types.Named) string {
 	return out.String()
 }
 
-// fields writes the fields that a program can name, and a nameless one where the others
-// make a value that cannot be compared.
+// fields writes exported and embedded fields, and a blank field if needed to keep the struct
+// incomparable.
 func (w *writer) fields(s *types.Struct) string {
 	var out strings.Builder
 	out.WriteString("struct {\n")
@@ -307,7 +303,7 @@ func (w *writer) typ(t types.Type) string {
 	return types.TypeString(t, w.name)
 }
 
-// name is how this package names another, which it then imports.
+// name returns the qualifier for p and records its import.
 func (w *writer) name(p *types.Package) string {
 	path, name := w.d.owner(p.Path()), p.Name()
 	if path == w.d.module+w.path {

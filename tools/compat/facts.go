@@ -12,28 +12,25 @@ import (
 	"strings"
 )
 
-// facts are statements about a surface, each a line "key = value" or "key".
+// facts describes an API as lines of "key" or "key = value".
 //
-// A plain fact is a promise: a later release must say the same. A fact whose key begins
-// with "limit " narrows what its subject allows: "limit SUBJECT: WHAT". A later release
-// may widen or drop it, and may add none to a subject that an earlier release had.
+// Later releases must preserve each fact. A key of the form "limit SUBJECT: WHAT" is a constraint,
+// which may be relaxed or removed but not added to an existing subject.
 type facts map[string]string
 
 const limit = "limit "
 
-// say notes a promise.
 func (f facts) say(format string, args ...any) { f[fmt.Sprintf(format, args...)] = "" }
 
-// narrow notes a limit of a subject, which is the key of a promise.
+// narrow records a constraint on the fact with key subject.
 func (f facts) narrow(subject, what string, value any) {
 	f[limit+subject+": "+what] = fmt.Sprint(value)
 }
 
-// finding is one thing that a program made for the release no longer gets. Its key is
-// how allowed.txt names it.
+// finding is a breaking change. Its key identifies it in allowed.txt.
 type finding struct{ key, text string }
 
-// compare returns what now breaks of what was released.
+// compare returns the breaking changes between two sets of facts.
 func compare(was, now facts) (found []finding) {
 	for _, key := range slices.Sorted(maps.Keys(was)) {
 		if strings.HasPrefix(key, limit) {
@@ -66,8 +63,8 @@ func compare(was, now facts) (found []finding) {
 	return found
 }
 
-// keeps reports whether a promise still holds with another value. A field's value is its
-// types: a request may have more than before, an answer fewer.
+// keeps allows request fields to gain types and response fields to lose them. Other values must be
+// equal.
 func keeps(key, was, is string) bool {
 	before, after := strings.Split(was, "|"), strings.Split(is, "|")
 	switch {
@@ -96,7 +93,7 @@ func tighter(key, before, after string) bool {
 	return is < was
 }
 
-// readFacts reads a packed file: the routes of a release alone are 700 kB of text.
+// readFacts reads a gzipped facts file.
 func readFacts(file string) (facts, error) {
 	in, err := os.Open(file)
 	if err != nil {

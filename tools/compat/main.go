@@ -61,14 +61,13 @@ func run(dir, binary, releases, record string) error {
 	return nil
 }
 
-// surface is all that somebody can rely on.
+// surface is the public interface of a build.
 type surface struct {
 	program *program
 	tree    *tree
 	facts   map[string]facts // by the name of their file
 }
 
-// look finds out what a tree and its program offer.
 func look(dir, binary string) (*surface, error) {
 	s := &surface{program: &program{path: binary}, facts: map[string]facts{}}
 	var err error
@@ -107,8 +106,7 @@ func (s *surface) write(folder string) error {
 	return nil
 }
 
-// against returns what the release in a folder offered and this surface does not, but for
-// what is allowed.
+// against returns breaking changes from the release in folder, except those allowed.
 func (s *surface) against(folder string) (found []finding, err error) {
 	for name, now := range s.facts {
 		was, err := readFacts(filepath.Join(folder, name))

@@ -13,9 +13,8 @@ import (
 // node is an object of the OpenAPI document.
 type node = map[string]any
 
-// apiReader turns an OpenAPI document into facts. Schemas with a name are described once
-// for each direction in which they travel: a request may ask for less than it did, an
-// answer may not say less.
+// apiReader converts an OpenAPI document to facts. Named schemas are described once per direction,
+// since requests and responses have different compatibility rules.
 type apiReader struct {
 	doc  node
 	out  facts
@@ -23,7 +22,6 @@ type apiReader struct {
 	seen map[string]bool
 }
 
-// alternatives are the words of a schema that is made of others.
 var alternatives = []string{"allOf", "oneOf", "anyOf"}
 
 // routes returns the facts of an OpenAPI file.
@@ -95,14 +93,14 @@ func (r *apiReader) content(direction, route, does string, of node) {
 	}
 }
 
-// field describes a value at a place: a member of an object, an element, a parameter.
+// field describes a property, array element or parameter.
 func (r *apiReader) field(direction, place string, s node) {
 	r.out[direction+" field "+place] = strings.Join(r.kinds(direction, s), "|")
 	r.schema(direction, place, s)
 }
 
-// kinds returns the types that a value may have. That of a schema with a name is the
-// name, and the schema is then described for itself.
+// kinds returns a value's possible types. Named schemas are returned by name and queued for
+// description.
 func (r *apiReader) kinds(direction string, s node) (all []string) {
 	if ref, ok := s["$ref"].(string); ok {
 		name := ref[strings.LastIndexByte(ref, '/')+1:]
@@ -124,8 +122,7 @@ func (r *apiReader) kinds(direction string, s node) (all []string) {
 	return slices.Compact(all)
 }
 
-// schema describes what a request may hold and what it must, or what an answer may hold
-// and what it always does.
+// schema records a schema's values, constraints and properties.
 func (r *apiReader) schema(direction, place string, s node) {
 	subject := direction + " field " + place
 	for _, value := range append(list(s["enum"]), each(s["const"])...) {
@@ -172,7 +169,7 @@ func (r *apiReader) members(direction, place string, s node) {
 	}
 }
 
-// resolved follows a reference to a parameter, a body or an answer.
+// resolved follows a $ref, if present.
 func (r *apiReader) resolved(v any) node {
 	o := object(v)
 	if ref, ok := o["$ref"].(string); ok {
@@ -189,7 +186,7 @@ func (r *apiReader) find(ref string) any {
 	return at
 }
 
-// object returns v as an object; the keys of answers may be numbers in YAML.
+// object converts v to a node. YAML status code keys may be numeric.
 func object(v any) node {
 	if other, ok := v.(map[any]any); ok {
 		o := node{}
@@ -207,7 +204,7 @@ func list(v any) []any {
 	return l
 }
 
-// each returns the elements of a list, or the one value that stands for it.
+// each returns v as a list, wrapping a scalar.
 func each(v any) []any {
 	if v == nil {
 		return nil

@@ -12,13 +12,12 @@ import (
 	"time"
 )
 
-// program is a scrip binary with the settings of this check alone.
+// program runs a scrip binary without inherited SCRIP_ settings.
 type program struct {
 	path string
 	env  []string // on top of the process's own, without Scrip's settings
 }
 
-// commandMax ends a command that hangs.
 const commandMax = time.Minute
 
 // call runs a command to its end.
@@ -46,7 +45,6 @@ func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// help returns what a command says of itself.
 func (p *program) help(command ...string) (string, error) {
 	text, stderr, exit, err := p.call(append(command, "--help")...)
 	if err != nil || exit != 0 {

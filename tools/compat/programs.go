@@ -13,17 +13,16 @@ import (
 	"golang.org/x/exp/apidiff"
 )
 
-// programs returns what a program that was written against the recorded declarations no
-// longer gets from the tree.
+// programs returns breaking changes to the recorded Go API.
 func programs(t *tree, recorded map[string][]byte) (found []finding, err error) {
 	was := &recording{tree: t, files: recorded, read: map[string]*types.Package{}}
 	offered, err := declare(t)
 	if err != nil {
 		return nil, err
 	}
-	for path := range offered { // order: each is looked at by itself
+	for path := range offered { // order: entries are independent
 		if !slices.Contains(t.public, path) {
-			delete(offered, path) // compiled, it has all its names and not only those that are mentioned
+			delete(offered, path) // use the compiled package, which has all names
 		}
 	}
 	is := &recording{tree: t, files: offered, read: map[string]*types.Package{}}

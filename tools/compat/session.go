@@ -15,15 +15,13 @@ import (
 	"time"
 )
 
-// step is a command of a session with a server, in which a script relies on the exit code
-// and on the members of what is printed with -o json.
+// step is a command whose exit code and JSON fields must remain stable.
 type step struct {
 	name string
 	args string // @ stands for the session's folder
 }
 
-// whileServing are the steps beside a server with the codes of the example campaign. Each
-// is of its own kind; what comes later may need what was done before.
+// whileServing run against a server. Later steps may depend on earlier ones.
 var whileServing = []step{
 	{"import", "import --campaign compat --create @/campaign.json @/codes.csv"},
 	{"redeem", "redeem COMPAT-1 --customer ann --amount 5000 --order-id o-1"},
@@ -59,7 +57,6 @@ var whileServing = []step{
 	{"backup", "backup --to @/backup"},
 }
 
-// afterwards are the steps without a server.
 var afterwards = []step{
 	{"restore", "restore --from @/backup --data @/restored"},
 	{"redeem without a server", "redeem COMPAT-2 --amount 5000 --timeout 2s"},
@@ -76,8 +73,8 @@ const (
 	lookAgain = 10 * time.Millisecond
 )
 
-// session starts the program on a new directory, uses it, and returns what it answered:
-// the commands' exit codes and output into the first facts, the metrics into the second.
+// session exercises a fresh server and returns facts about command output and metrics, in that
+// order.
 func session(path string, routes facts) (_, _ facts, err error) {
 	dir, err := os.MkdirTemp("", "compat-")
 	if err != nil {
@@ -170,7 +167,7 @@ func (p *program) steps(dir string, steps []step, out facts) error {
 	return nil
 }
 
-// publicID is how ids look, which are the names of members where an object is a list of something.
+// publicID matches IDs used as JSON object keys.
 var publicID = regexp.MustCompile(`^[a-z]+_[0-9a-z]{16}$`)
 
 // shape notes the members of a JSON value and their types.
@@ -197,11 +194,10 @@ func shape(place string, v any, out facts) {
 // series is a line of /metrics: name{labels} value.
 var series = regexp.MustCompile(`^(\w+?)(?:_bucket|_sum|_count)?(?:\{(.*)\})? \S+$`)
 
-// ownLabels have values that are another server's, or another release's, alone.
+// ownLabels have values that vary between servers or releases.
 var ownLabels = []string{"campaign", "cluster", "key", "member", "version"}
 
-// callAll asks for each route once, with no key, and for a path that is none: a route's series begin with its
-// first request.
+// callAll requests every route and an unknown path without credentials, to create per-route series.
 func callAll(url string, routes facts) error {
 	call := func(method, path string) error {
 		req, err := http.NewRequest(method, url+path, nil)
@@ -224,7 +220,6 @@ func callAll(url string, routes facts) error {
 	return errors.Join(errs...)
 }
 
-// metrics reads what a server measures.
 func metrics(ops string, out facts) error {
 	res, err := http.Get(ops + "/metrics")
 	if err != nil {
@@ -237,7 +232,6 @@ func metrics(ops string, out facts) error {
 	return measured(string(text), out)
 }
 
-// measured reads the text format of metrics.
 func measured(text string, out facts) error {
 	var families []string
 	for line := range strings.Lines(text) {

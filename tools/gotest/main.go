@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	againMax     = 3                // tests that are tried again
-	againTimeMax = 10 * time.Minute // for all of them
+	againMax     = 3                // number of tests
+	againTimeMax = 10 * time.Minute // total across retries
 )
 
-// strict are tests of which one failure in a thousand runs is a mistake in the product.
+// strict matches tests that are never retried, since even a rare failure indicates a bug.
 var strict = regexp.MustCompile(`Crash|PowerLoss|Kill|Linear|Concurrent|Doctored|Model|Audit|Nemesis|Soak`)
 
 func main() {
@@ -42,7 +42,7 @@ func goTest(args []string) (events io.Reader, wait func() error, err error) {
 
 type runner struct {
 	out   io.Writer
-	note  string // the file of what was flaky; "" for none
+	note  string // empty for none
 	start func(args []string) (events io.Reader, wait func() error, err error)
 }
 
@@ -73,7 +73,7 @@ func (r *runner) run(args []string) (int, error) {
 			}
 			began := time.Now()
 			alone := &printer{out: r.out, verbose: p.verbose}
-			// A later flag is the one that counts.
+			// Later flags override earlier ones.
 			only := append(slices.Clone(flags), "-count=1", "-skip=", "-run=^"+t.Name+"$", "-timeout="+left.String())
 			failed, err := r.once(alone, only, []string{t.Package})
 			if err != nil {
@@ -93,7 +93,6 @@ func (r *runner) run(args []string) (int, error) {
 	return 0, p.pass(known)
 }
 
-// once runs go test once.
 func (r *runner) once(p *printer, flags, packages []string) (int, error) {
 	events, wait, err := r.start(slices.Concat(flags, packages))
 	if err != nil {

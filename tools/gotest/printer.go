@@ -9,30 +9,29 @@ import (
 	"strings"
 )
 
-// event is what `go test -json` says (go doc test2json).
+// event is a line of `go test -json` output.
 type event struct {
 	Action, Package, Test, Output string
 }
 
-// printer writes events as go test does without -json, and keeps what failed.
+// printer renders events as plain go test output and records failures.
 type printer struct {
 	out     io.Writer
 	verbose bool
 
 	running map[string]*packageRun
-	held    string // the newest line of a package, which may be the last one
-	failed  []test // functions, not parts of them
+	held    string // most recent line, not yet written
+	failed  []test // top-level tests only
 	passed  map[test]bool
-	final   bool     // one failure is a failure
-	causes  []string // of processes that crashed
+	final   bool     // a failure rules out retries
+	causes  []string // crash summaries
 	err     error
 }
 
-// packageRun is what a package has said until now.
 type packageRun struct {
-	tests []string // in the order in which they began
+	tests []string // in start order
 	lines map[string][]string
-	ended map[string]string // how
+	ended map[string]string // pass, fail or skip
 }
 
 func (p *printer) read(events io.Reader) error {
@@ -81,7 +80,7 @@ func (p *printer) add(e *event) {
 	}
 }
 
-// end prints what a package has to say.
+// end prints a finished package's output.
 func (p *printer) end(name string, run *packageRun, how string) {
 	blamed := false
 	var said []string
@@ -120,9 +119,9 @@ func (p *printer) end(name string, run *packageRun, how string) {
 	}
 }
 
-// causeOf is the beginning of what a process said when it crashed: why, and the first goroutine.
+// causeOf extracts a crash message and the first stack trace.
 func causeOf(lines []string) string {
-	const before, after = 5, 40 // the runtime says what it has found before it gives up
+	const before, after = 5, 40 // runtime diagnostics precede the message
 	at := slices.IndexFunc(lines, isCrash)
 	if at < 0 {
 		return ""
@@ -137,7 +136,7 @@ func outcome(line string) int {
 	return 0
 }
 
-// isFinal reports a line after which a second try would prove nothing.
+// isFinal reports whether line rules out a retry.
 func isFinal(line string) bool {
 	return strings.Contains(line, "WARNING: DATA RACE") || isCrash(line)
 }
@@ -146,7 +145,7 @@ func isCrash(line string) bool {
 	return strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ")
 }
 
-// print holds the newest line back, since others may have to stand above it.
+// print buffers the latest line so that summaries can be inserted before it.
 func (p *printer) print(line string) {
 	p.flush()
 	p.held = line
@@ -157,7 +156,7 @@ func (p *printer) flush() {
 	p.held, p.err = "", errors.Join(p.err, err)
 }
 
-// again are the tests of which a second try says something; none, if a failure is final.
+// again returns the tests to retry, or nil if any failure is final.
 func (p *printer) again() []test {
 	if p.final || len(p.failed) > againMax || slices.ContainsFunc(p.failed, func(t test) bool { return strict.MatchString(t.Name) }) {
 		return nil
@@ -166,8 +165,7 @@ func (p *printer) again() []test {
 	return p.failed
 }
 
-// fail ends the output as go test does. The cause of a crash stands above thousands of lines about
-// other goroutines, and who keeps only the end of a log has lost it: so it is said again.
+// fail repeats crash summaries before the final FAIL, so that they survive log truncation.
 func (p *printer) fail() error {
 	for _, cause := range p.causes {
 		p.print(cause)
@@ -177,7 +175,7 @@ func (p *printer) fail() error {
 	return p.err
 }
 
-// pass names what was flaky above the last line.
+// pass lists flaky tests before the last line.
 func (p *printer) pass(known []flaky) error {
 	last := p.held
 	p.held = ""

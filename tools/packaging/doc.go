@@ -1,4 +1,3 @@
-// Package packaging holds the files in packaging/ that other programs read against what those
-// programs understand. It is a test, in this module so that their types are no part of Scrip:
-// `go test -C tools ./packaging`.
+// Package packaging validates the files in packaging/ against their consumers' types. It is in the
+// tools module to keep those dependencies out of Scrip. Run `go test -C tools ./packaging`.
 package packaging

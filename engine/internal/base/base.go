@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// Config is what a data directory is opened by. engine.Config says what the fields with the same name mean.
+// Config configures a data directory. See engine.Config for fields of the same name.
 type Config struct {
 	node.Config
 	Shards        int
@@ -37,7 +37,7 @@ type Config struct {
 	// QueueAge is raftstore's GroupConfig.MaxQueueAge.
 	QueueAge  time.Duration
 	Languages languages.Set
-	// Answer says what other nodes may ask of the parts, before any of them does.
+	// Answer registers the features' RPC handlers before any request arrives.
 	Answer func(*raftstore.Host)
 }
 
@@ -46,7 +46,7 @@ type Base struct {
 	Core     *core.Core
 	Node     *node.Node
 	Offers   *offers.Offers
-	FirstKey *Credentials // of a directory that was just made
+	FirstKey *Credentials // set only for a new directory
 
 	cfg Config
 }
@@ -54,7 +54,7 @@ type Base struct {
 // Credentials are an app id and its token.
 type Credentials struct{ AppID, AppToken string }
 
-// New returns a directory that is not open yet.
+// New returns an unopened Base.
 func New(cfg Config) *Base {
 	c := core.New(cfg.FS, cfg.Logger, cfg.Clock, cfg.Registerer)
 	c.Languages = cfg.Languages
@@ -62,7 +62,7 @@ func New(cfg Config) *Base {
 	return &Base{Core: c, Node: n, Offers: offers.New(c, n, cfg.PublicURL), cfg: cfg}
 }
 
-// Open opens all of it.
+// Open opens the log store, catalog, shards and views.
 func (e *Base) Open() error {
 	if err := e.openHost(); err != nil {
 		return err
@@ -80,7 +80,7 @@ func (e *Base) Open() error {
 	return e.openViews()
 }
 
-// OpenCatalog opens the catalog alone: whoever wants its keys needs no more.
+// OpenCatalog opens only the catalog, which suffices for managing API keys.
 func (e *Base) OpenCatalog() error {
 	if err := e.openHost(); err != nil {
 		return err
@@ -88,14 +88,14 @@ func (e *Base) OpenCatalog() error {
 	return e.openCatalog()
 }
 
-// Stop ends all work. Requests under way get an answer: done, not done, or unknown.
+// Stop cancels all work. In-flight requests succeed, fail or report an unknown outcome.
 func (e *Base) Stop() {
 	e.Core.Leaving.Store(true)
 	e.Core.Draining.Store(true)
 	e.Core.Stop()
 }
 
-// Close closes what Open has opened, in reverse order, when the work has ended that Stop ends.
+// Close waits for the work cancelled by Stop and closes everything in reverse order.
 func (e *Base) Close() error {
 	e.Core.Work.Wait()
 	var errs []error

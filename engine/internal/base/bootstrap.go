@@ -19,14 +19,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// A new data directory gets the cluster's secret, the catalog's first entries
-// (the cluster, the project default, its first server key), in this order; a
-// crash between any two is finished by the next start, and of several nodes by the one that leads
-// the catalog.
+// Bootstrap creates the cluster secret, the cluster entry, the default project and its first API
+// key, in that order. After a crash, the next start or the catalog leader completes it.
 
 const (
-	// TokenCharsMin is the least length of a token that somebody else chose: one that
-	// can be guessed is as good as none, since there is no limit of attempts.
+	// TokenCharsMin is the minimum length of a user-supplied token. Authentication attempts are not
+	// limited, so it must be unguessable.
 	TokenCharsMin = 32
 )
 
@@ -39,13 +37,13 @@ func (e *Base) bootstrap(ctx context.Context) error {
 	})
 }
 
-// FinishProject makes what a first start that broke off has left out of a project.
+// FinishProject completes an interrupted bootstrap of a project.
 func (e *Base) FinishProject(ctx context.Context, name string) error {
 	return e.byLeader(ctx, name, func() error { return e.bootstrapProject(ctx, name) })
 }
 
-// byLeader calls finish when this node leads the catalog, or nothing is left to make of a first start.
-// It calls it again where another node has come to lead meanwhile.
+// byLeader calls finish once this node leads the catalog or bootstrap is complete, retrying across
+// leader changes.
 func (e *Base) byLeader(ctx context.Context, project string, finish func() error) error {
 	for again := false; ; {
 		for !e.Core.IsAlone() && !e.isBootstrapped(project) && e.Core.CatLog.Leader() != e.Core.Host.NodeID() {
@@ -55,14 +53,14 @@ func (e *Base) byLeader(ctx context.Context, project string, finish func() error
 				return fmt.Errorf("cluster bootstrap is incomplete, and there is no leader to finish it: %w", ctx.Err())
 			}
 		}
-		if !e.Core.IsAlone() { // a new leader may not hold yet what another one has made
+		if !e.Core.IsAlone() { // a new leader may not have applied all entries yet
 			if _, err := e.Core.CatLog.ReadIndex(ctx); err != nil {
 				return fmt.Errorf("cluster bootstrap is incomplete: %w", err)
 			}
 		}
 		err := finish()
 		if core.IsDuplicate(err) && !e.Core.IsAlone() && !again {
-			again = true // another node may have made it meanwhile
+			again = true // another node may have created it
 			continue
 		}
 		if err == nil || e.Core.IsAlone() || ctx.Err() != nil || e.Core.CatLog.Leader() == e.Core.Host.NodeID() || e.isBootstrapped(project) {
@@ -71,7 +69,6 @@ func (e *Base) byLeader(ctx context.Context, project string, finish func() error
 	}
 }
 
-// isBootstrapped reports that the catalog has all that a first start makes.
 func (e *Base) isBootstrapped(project string) bool {
 	v := e.Core.Catalog.View()
 	if c := v.Cluster(); c == nil || c.SigningKey == (catalog.Secret{}) {
@@ -154,8 +151,8 @@ func (e *Base) bootstrapProject(ctx context.Context, name string) error {
 	return nil
 }
 
-// loadSecret reads the cluster's secret, or draws it. A directory whose catalog
-// knows one gets the file back.
+// loadSecret reads the secret file. If it is missing, it is recreated from the catalog or
+// generated.
 func (e *Base) loadSecret() (catalog.Secret, error) {
 	path := e.Core.FS.PathJoin(e.cfg.Dir, node.SecretFile)
 	var s catalog.Secret
@@ -177,9 +174,9 @@ func (e *Base) loadSecret() (catalog.Secret, error) {
 	return s, durable.WritePrivateFile(e.Core.FS, e.Core.FS.PathJoin(e.cfg.Dir, node.SecretFile), hex.AppendEncode(nil, s[:]))
 }
 
-// bootstrapSigning gives a directory its signing key. One from before there was any
-// goes on with the tokens that it gave out; one that was restored does not go on with
-// a key that has lain in a backup, and that may have been changed since.
+// bootstrapSigning ensures a bearer token signing key. An upgraded directory keeps accepting its
+// outstanding tokens. A restored one gets a new key, since the old one was in a backup and may have
+// been rotated.
 func (e *Base) bootstrapSigning(ctx context.Context, made bool) error {
 	known := e.Core.Catalog.View().Cluster().SigningKey != catalog.Secret{}
 	if known && e.Node.Recovery == nil {

@@ -13,8 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// openCatalog opens the catalog and waits until it holds everything that was
-// committed, since it says which shards there are.
+// openCatalog waits for the catalog to catch up, since it determines the shards.
 func (e *Base) openCatalog() error {
 	e.Core.Catalog = catalog.New()
 	g, err := raftstore.OpenGroup(e.Core.Host,

@@ -37,14 +37,13 @@ func (e *Base) openHost() error {
 		e.cfg.Answer(h)
 	}
 	e.Node.KeepPrivate() // now that the directory is locked
-	// What hangs on this disk from here on is the watchdog's; a backup goes to
-	// another one and keeps to Config.FS.
+	// The watchdog monitors this file system from here on. Backups target another disk and use
+	// Config.FS.
 	e.Core.FS = h.FS()
 	return e.Node.JoinNodes()
 }
 
-// exit is the caller's way to end the process. A caller whose way returns has a
-// dead engine: nobody in it waits any longer for what cannot come.
+// exit wraps Config.Exit to stop the engine if it returns, so that nothing blocks forever.
 func (e *Base) exit() func(code int, reason string) {
 	if e.cfg.Exit == nil {
 		return nil

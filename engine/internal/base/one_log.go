@@ -17,8 +17,9 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// OneLog is the last step of a restore: it makes one log of the several that a backup has (docs/adr/0021-one-log.md). The
-// directory cannot be opened before it is over. parts are those that note in the catalog how far they have read.
+// OneLog returns the final restore step, which joins a backup's logs into one
+// (docs/adr/0021-one-log.md). The directory cannot be opened until it completes. parts update the
+// read positions stored in the catalog.
 func OneLog(parts ...core.Renumber) node.LastStep {
 	return func(ctx context.Context, cfg *node.RestoreConfig, into *raftstore.Restoring, info *node.BackupInfo) error {
 		if logs := len(info.Groups) - 1; logs < 2 || cfg.KeepLogs {
@@ -41,7 +42,7 @@ type joiner struct {
 	joining *shard.Joining
 }
 
-// joinedHistory is where the one history is written, beside those that it is made of.
+// joinedHistory is the temporary directory of the joined history.
 const joinedHistory = "joined"
 
 func (j *joiner) run(ctx context.Context, info *node.BackupInfo) error {
@@ -73,7 +74,7 @@ func (j *joiner) run(ctx context.Context, info *node.BackupInfo) error {
 	return j.verify()
 }
 
-// underWay says what the logs have begun each on its own, and can finish only so; "" for nothing.
+// underWay describes unfinished work that prevents joining, or returns "".
 func underWay(v catalog.View) string {
 	if jobs := v.ActiveJobs(); len(jobs) > 0 {
 		return "the job " + jobs[0].ID + " was in progress"
@@ -100,7 +101,8 @@ func (j *joiner) openLogs(ctx context.Context, n int) (logs []shard.Log, err err
 
 // open loads one of n logs with its history, as a start does.
 func (j *joiner) open(i, n int) (_ *core.ShardGroup, err error) {
-	g := &core.ShardGroup{Index: i, CatchUp: func() error { return nil }} // what the history lacks, the memory has
+	// records missing from the history are in memory
+	g := &core.ShardGroup{Index: i, CatchUp: func() error { return nil }}
 	j.groups = append(j.groups, g)
 	if g.History, err = j.openHistory(node.HistoryName(g)); err != nil {
 		return nil, err
@@ -114,7 +116,8 @@ func (j *joiner) historyDir(name string) string {
 }
 
 func (j *joiner) openHistory(name string) (*history.Store, error) {
-	return history.Open(history.Config{FS: j.cfg.FS, Dir: j.historyDir(name), Seq: offers.SeqOfRecord, FilterBytes: 1}) // nobody looks for a trace
+	// no trace lookups
+	return history.Open(history.Config{FS: j.cfg.FS, Dir: j.historyDir(name), Seq: offers.SeqOfRecord, FilterBytes: 1})
 }
 
 func (j *joiner) writeHistory(ctx context.Context, secret *coupon.Secret) (err error) {
@@ -183,7 +186,7 @@ func (j *joiner) replaceHistories(logs int) error {
 	return durable.SyncDir(fs, j.historyDir(""))
 }
 
-// verify loads what was written: a state that a start would refuse is no restore.
+// verify checks that the result loads as it would at startup.
 func (j *joiner) verify() error {
 	g, err := j.open(0, 1)
 	if err != nil {
@@ -192,13 +195,12 @@ func (j *joiner) verify() error {
 	return offers.CheckHistory(g)
 }
 
-// release gives back what is open.
 func (j *joiner) release() (err error) {
 	if j.joining != nil {
 		j.joining.Close()
 	}
 	for _, g := range j.groups {
-		if g.State != nil { // at once: the one state needs its memory
+		if g.State != nil { // free now: the joined state needs the memory
 			g.State.Close()
 			err = errors.Join(err, g.History.Close())
 		}

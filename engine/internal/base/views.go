@@ -23,7 +23,7 @@ func (e *Base) openViews() error {
 	return nil
 }
 
-// notifyViews tells who follows the journals that a shard has applied an entry.
+// notifyViews wakes journal consumers after a shard applies an entry.
 func (e *Base) notifyViews(shard int) {
 	if v := e.Offers.Follow.Load(); v != nil {
 		v.Notify(shard)

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Bulk does for one engine what the package promises.
+// Bulk runs the imports, exports and bulk jobs of one engine.
 type Bulk struct {
 	core    *core.Core
 	node    *node.Node
@@ -19,16 +19,16 @@ type Bulk struct {
 	handout *handout.Handout
 	Jobs    *jobRunner
 
-	// Earns gives a program the earning rules that came with its file.
+	// Earns creates the earning rules of an imported loyalty program.
 	Earns func(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error)
 
-	exportKick chan struct{} // wakes who writes exports
-	exporting  sync.Mutex    // held by who writes or removes files of exports
+	exportKick chan struct{} // wakes the export writer
+	exporting  sync.Mutex    // held while writing or removing export files
 
-	listed listedRows // of Reconcile
+	listed listedRows
 }
 
-// New returns it for what is on offer. OpenJobs comes before its first job.
+// New returns a Bulk. Call OpenJobs before starting a job.
 func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Handout) *Bulk {
 	return &Bulk{core: c, node: n, offers: o, handout: h, exportKick: make(chan struct{}, 1)}
 }

@@ -11,36 +11,33 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// campaignCopy is a campaign as an export of its codes has it, in the column Campaign Terms: what
-// another server needs to make the same one.
+// campaignCopy is the exported Campaign Terms cell, from which another server can recreate a
+// campaign.
 type campaignCopy struct {
 	Campaign wire.CampaignCreate `json:"campaign"`
-	// Rules are the validation rules that it follows, whole, since ids lead nowhere on other servers.
-	Rules []wire.ValidationRuleCreate `json:"rules,omitempty"`
-	// Earning are the earning rules of a loyalty program.
-	Earning []offers.EarningCopy `json:"earning,omitempty"`
-	// Currency is that of amounts that do not say theirs; "" where there are none.
+	// Rules are embedded in full, because IDs are local to a server.
+	Rules   []wire.ValidationRuleCreate `json:"rules,omitempty"`
+	Earning []offers.EarningCopy        `json:"earning,omitempty"`
+	// Currency applies to amounts without a currency. It is empty if there are none.
 	Currency string `json:"currency,omitempty"`
 }
 
-// hasMoney reports amounts that are in the project's currency: of limits, rules and points.
+// hasMoney reports whether limits, rules or earning rules contain amounts in the project currency.
 func (a *campaignCopy) hasMoney() bool {
 	text, err := json.Marshal([]any{a.Campaign.Limits, a.Rules, a.Earning})
 	return err != nil || bytes.Contains(text, []byte("amount")) || bytes.Contains(text, []byte("price"))
 }
 
-// discountIsIn gives the discount of the codes its currency, if it has amounts without one.
 func (a *campaignCopy) discountIsIn(currency string) {
 	if voucher := a.Campaign.Voucher; voucher != nil && voucher.Discount != nil && voucher.Discount.HasAmounts() && voucher.Discount.Currency == "" {
 		voucher.Discount.Currency = currency
 	}
 }
 
-// copyCampaign copies what a request for a new campaign can say.
 func (e *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campaignCopy, error) {
 	shown := e.offers.RenderCampaign(v, campaign)
 	shown.ValidationAssignment, shown.AsyncActionID, shown.CategoryID, shown.Categories, shown.CodesWarning = nil, "", "", nil, ""
-	if shown.Voucher != nil { // with its effect, whether that was said or not
+	if shown.Voucher != nil { // include the effect even if it is the default
 		shown.Voucher.Discount = e.offers.RenderCampaignVoucher(campaign).Discount
 	}
 	text, err := json.Marshal(shown)
@@ -75,8 +72,7 @@ func (e *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campai
 	return out, err
 }
 
-// differs names what two campaigns say of their codes that these do not say themselves; "" where
-// they agree.
+// differs returns the first campaign-level field in which a and b differ, or "".
 func (a *campaignCopy) differs(b *campaignCopy) string {
 	rules := func(c *campaignCopy) (all []string) {
 		for i := range c.Rules {

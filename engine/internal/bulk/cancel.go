@@ -9,11 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CancelJob asks that a job begins nothing more, and shows it. What it has done stays done; what it has
-// not is in its list of rejects once it is over, a moment later. A job that is over stays as it is. It
-// may run on any node.
+// CancelJob asynchronously stops a job. Completed work remains; unprocessed rows are listed as
+// rejects. Finished jobs are unaffected. It may run on any node.
 func (e *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.AsyncAction, error) {
-	core.Proof(&c.Caller).Space = core.SpaceGiven // of its upload
+	core.Proof(&c.Caller).Space = core.SpaceGiven // canceling frees the upload
 	if err := errors.Join(e.offers.MayEdit(ctx, &c), e.core.MayChange(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
@@ -28,6 +27,6 @@ func (e *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.Asy
 	if _, err := e.core.ChangeCatalog(ctx, &c, core.OpJob, said, &catalog.CancelJob{Project: job.Project, Job: job.Ordinal}); err != nil {
 		return nil, err
 	}
-	e.Jobs.wake() // it may wait for its turn
+	e.Jobs.wake() // the job may be queued
 	return e.renderJob(e.core.Catalog.View().Job(job.Ordinal)), nil
 }

@@ -15,34 +15,33 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An export is a document of the catalog, so that it is known on every node and after a crash,
-// and a file. export_run.go writes the files, exports.go copies them to other nodes.
+// An export consists of a file and a catalog document, which makes it replicated and durable.
 
 var exportKind = core.DocumentKind{Kind: catalog.DocumentExport, Name: "export", Op: core.OpExport, Invalid: wire.KeyInvalidPayload}
 
 const (
-	// exportLinkLife is how long the link in result.url works without a key.
+	// exportLinkLife is how long result.url works without an API key.
 	exportLinkLife = time.Hour
-	// exportLife is how long a file is kept. It has names of customers, who may be forgotten
-	// meanwhile.
+	// exportLife is short because files contain customer data that may be erased later.
 	exportLife = 24 * time.Hour
-	// exportsMax bounds the exports of a project that are kept at a time.
+	// exportsMax limits stored exports per project.
 	exportsMax = 100
-	// exportFieldsMax is more than any object has.
+	// exportFieldsMax exceeds the field count of any object.
 	exportFieldsMax = 200
 )
 
-// exportContent is the body of the document.
+// exportContent is the body of an export document.
 type exportContent struct {
 	Request wire.ExportCreate `json:"request"`
-	// Only is one more filter: the card or the campaign of whose ledger it is.
+	// Only is an extra filter that selects one card or campaign.
 	Only   string `json:"only,omitempty"`
 	Status string `json:"status"`
 	Rows   int64  `json:"rows,omitempty"`
 	Bytes  int64  `json:"bytes,omitempty"`
 	Reason string `json:"reason,omitempty"`
-	AppID  string `json:"app_id,omitempty"` // who asked
-	// FreeOf is a campaign of whose codes the file has the free ones, of those that were Issued then. Kept names it there.
+	AppID  string `json:"app_id,omitempty"` // the requester
+	// FreeOf restricts the file to this campaign's unassigned codes within Issued. Kept is the
+	// reservation ID.
 	FreeOf uint32      `json:"free_of,omitempty"`
 	Issued shard.Spans `json:"issued,omitempty"`
 	Kept   string      `json:"kept,omitempty"`
@@ -52,7 +51,7 @@ func (x *exportContent) over() bool {
 	return x.Status == wire.ExportDone || x.Status == wire.ExportError
 }
 
-// CreateExport starts an export. What was acknowledged before is in it.
+// CreateExport starts an export that includes all previously acknowledged writes.
 func (e *Bulk) CreateExport(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error) {
 	return e.createExport(ctx, c, &exportContent{Request: *req})
 }
@@ -75,7 +74,7 @@ func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 			return nil, core.Replication(&c, err)
 		}
 	}
-	said := *x // a retry may find other codes free
+	said := *x // fingerprint excludes the selection, which may differ on retry
 	if isOfFreeCodes(req) {
 		if err := e.chooseFree(ctx, &c, x); err != nil {
 			return nil, err
@@ -93,7 +92,6 @@ func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 	return e.renderExport(d), nil
 }
 
-// checkExport refuses what could not be written, before there is an export.
 func (e *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCreate) error {
 	kind := e.exportOf(p, req)
 	if kind == nil {
@@ -119,7 +117,7 @@ func (e *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCre
 	return err
 }
 
-// ExportTransactions starts an export of the ledger of a card, or of the cards of a campaign.
+// ExportTransactions starts a ledger export for a card or campaign.
 func (e *Bulk) ExportTransactions(ctx context.Context, c core.Call, code, campaign string, req *wire.ExportCreate) (*wire.Export, error) {
 	field, id := "campaign_id", ""
 	if code != "" {
@@ -138,7 +136,7 @@ func (e *Bulk) ExportTransactions(ctx context.Context, c core.Call, code, campai
 	return e.exportOnly(ctx, &c, "voucher_transactions", field, id, req)
 }
 
-// exportOnly starts an export of the objects of one kind that have an id in a field.
+// exportOnly starts an export of the objects whose field equals id.
 func (e *Bulk) exportOnly(ctx context.Context, c *core.Call, object, field, id string, req *wire.ExportCreate) (*wire.Export, error) {
 	only, err := json.Marshal(map[string]any{field: map[string]any{"conditions": map[string]any{"$in": []string{id}}}})
 	if err != nil {
@@ -167,7 +165,7 @@ func (e *Bulk) Exports(ctx context.Context, c core.Call, p offers.Page) (*wire.L
 		func(_ catalog.View, d *catalog.Document) wire.Export { return *e.renderExport(d) })
 }
 
-// DeleteExport ends an export, and removes its file.
+// DeleteExport cancels an export and removes its file.
 func (e *Bulk) DeleteExport(ctx context.Context, c core.Call, id string) error {
 	if err := e.core.DeleteDocument(ctx, &c, exportKind, id); err != nil {
 		return err
@@ -176,8 +174,7 @@ func (e *Bulk) DeleteExport(ctx context.Context, c core.Call, id string) error {
 	return nil
 }
 
-// renderExport shows an export. Its url is a path: the server knows under which name it was
-// asked.
+// renderExport returns a relative URL; the HTTP layer adds the host.
 func (e *Bulk) renderExport(d *catalog.Document) *wire.Export {
 	x := readExport(d)
 	out := &wire.Export{ID: d.ID, Object: "export", CreatedAt: wire.Time(d.Created), Status: x.Status, Channel: "API",
@@ -194,7 +191,6 @@ func (e *Bulk) renderExport(d *catalog.Document) *wire.Export {
 	return out
 }
 
-// readExport reads what this program wrote.
 func readExport(d *catalog.Document) (x exportContent) {
 	if json.Unmarshal(d.Body, &x) != nil {
 		return exportContent{Status: wire.ExportError, Reason: "written by a newer version"}
@@ -202,7 +198,7 @@ func readExport(d *catalog.Document) (x exportContent) {
 	return x
 }
 
-// ExportLink checks the token of a link, and returns who may read that export and nothing else.
+// ExportLink verifies a download token. The returned caller must be used only to read that export.
 func (e *Bulk) ExportLink(id, token string) (core.Caller, bool) {
 	b, err := e.offers.OpenCursor(&core.Call{}, offers.CursorExport, token)
 	if err != nil || len(b) != 12 || int64(binary.BigEndian.Uint64(b[4:])) <= e.core.Clock.Now().UnixMilli() {
@@ -215,8 +211,7 @@ func (e *Bulk) ExportLink(id, token string) (core.Caller, bool) {
 	return core.Caller{Project: d.Project, Role: core.RoleViewer}, true
 }
 
-// ExportPoints starts an export of the ledger of a card, or with member "" of all cards of a
-// program.
+// ExportPoints starts a ledger export for one member, or the whole program if member is empty.
 func (e *Bulk) ExportPoints(ctx context.Context, c core.Call, program, member string, req *wire.ExportCreate) (*wire.Export, error) {
 	if member != "" {
 		if _, err := e.offers.FindMember(ctx, &c, program, member); err != nil {
@@ -229,7 +224,7 @@ func (e *Bulk) ExportPoints(ctx context.Context, c core.Call, program, member st
 	return e.ExportTransactions(ctx, c, member, program, req)
 }
 
-// ExportPointsExpiration starts an export of when the points of a program end, or have ended.
+// ExportPointsExpiration starts an export of a program's past and future points expirations.
 func (e *Bulk) ExportPointsExpiration(ctx context.Context, c core.Call, program string, req *wire.ExportCreate) (*wire.Export, error) {
 	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// exportHeader are the columns of an export, in the names that an import reads.
+// exportHeader uses the column names that imports recognize.
 var exportHeader = []string{"Code", "Voucher Type", "Active", "Redemption Quantity", "Redeemed Quantity",
 	"Gift Amount", "Gift Balance", "Currency", "Loyalty Points", "Loyalty Balance", "Start Date", "Expiration Date", "Holder Id", "Created At",
 	"Discount Type", "Value", "Discount Amount Limit", "Discount Unit Type", "Discount Unit Effect", "Discount", "Redemption Per Customer", "Holder Only",
@@ -28,9 +28,9 @@ var exportHeader = []string{"Code", "Voucher Type", "Active", "Redemption Quanti
 	"Redeemed By", "Money Origin", "Holder Source Id", "Holder Email", "Holder Phone", "Validation Rules", "Schedule",
 	"Minimum Order Amount", "Maximum Order Amount", "With Products", "Without Products", "Only Emails", "First Order", "Campaign", "Campaign Terms", "Has PIN"}
 
-// ExportCSV streams the codes of a campaign, or with "" of the project, in order
-// of creation. It reads page by page, so its size has no limit. What was acknowledged
-// before the call is there; codes that are made meanwhile may be missing.
+// ExportCSV streams a campaign's codes (the project's if campaign is empty) in creation order, with
+// no size limit. It includes all previously acknowledged writes; concurrently created codes may be
+// missing.
 func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io.Writer) error {
 	v, p, err := e.offers.BeginList(ctx, &c)
 	if err != nil {
@@ -53,7 +53,7 @@ func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 		return core.AsWire(&c, err)
 	}
 	terms := slices.Index(exportHeader, "Campaign Terms")
-	told := make(map[uint32]bool) // campaigns whose terms are in the file
+	told := make(map[uint32]bool) // campaigns whose terms are already written
 	return e.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) []string {
 		row := e.exportRow(v, code)
 		if of := code.Campaign; of != 0 && !told[of] {
@@ -63,7 +63,7 @@ func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	})
 }
 
-// writeCodes writes the cells of each code that the query finds, page by page. A code without cells is left out.
+// writeCodes writes a row per matching code, skipping those for which cells returns nil.
 func (e *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csv.Writer, cells func(*shard.CodeView) []string) error {
 	var l shard.Look
 	for q.Limit = offers.ExportPage; ; {
@@ -93,7 +93,6 @@ func (e *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project,
 	}
 }
 
-// exportRow has the cells of one code.
 func (e *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
 	v := e.offers.RenderVoucher(now, code)
 	e.offers.ShowPast(v, code, coupon.CarriedCustomersMax)
@@ -114,8 +113,7 @@ func (e *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
 	return append(append(append(cells, past...), conditions...), wire.GuardedText(v.Campaign), "", hasPIN)
 }
 
-// campaignCell is the campaign itself, for a server that does not have it. It stands beside the first
-// of its codes.
+// campaignCell encodes the campaign, which is written in the row of its first code.
 func (e *Bulk) campaignCell(v catalog.View, campaign *catalog.Campaign) string {
 	said, err := e.copyCampaign(v, campaign)
 	if err != nil {
@@ -128,11 +126,11 @@ func (e *Bulk) campaignCell(v catalog.View, campaign *catalog.Campaign) string {
 	return text
 }
 
-// ruleCell is the place of the validation rule in pastCells, and currencyCell that of the currency in codeCells.
+// Indexes into the results of pastCells and codeCells, respectively.
 const ruleCell, currencyCell = 5, 7
 
-// conditionCells says the validation rule of a code in columns, which another server understands;
-// nil where they cannot say all of it.
+// conditionCells expresses a validation rule as portable columns, or returns nil if that would be
+// lossy.
 func conditionCells(now catalog.View, project uint32, id string) []string {
 	rule, ok := now.ValidationRuleByID(project, id)
 	if !ok {
@@ -154,7 +152,7 @@ func conditionCells(now catalog.View, project uint32, id string) []string {
 	return cells
 }
 
-// pastCells are the columns that came later. Programs may know the others by their places.
+// pastCells returns the columns that follow codeCells, whose positions clients may depend on.
 func pastCells(v *wire.Voucher) []string {
 	cells := make([]string, 7)
 	if v.Redemption.RedeemedBy != nil {
@@ -205,8 +203,7 @@ func codeCells(v *wire.Voucher) []string {
 	return row
 }
 
-// discountCells says a discount in columns; one that these do not say whole stands in the last
-// of them, as JSON.
+// discountCells falls back to JSON in the last cell if the plain columns cannot express d.
 func discountCells(d *wire.Discount) []string {
 	if d == nil {
 		return make([]string, 6)

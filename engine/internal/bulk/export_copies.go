@@ -19,18 +19,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The leader of the catalog writes the files of exports. The other nodes copy them when they are
-// done, and remove them with their exports, so that a file can be downloaded from any node, also
-// when the one that wrote it has gone. Until a node has its copy it hands on what another one has.
+// The catalog leader writes export files. Other nodes copy finished files and delete them with
+// their exports, so downloads survive the loss of the writer. A node without a copy proxies to a
+// peer.
 
 const (
-	// exportCopyEvery is how often a node looks whether there is a file to copy or to remove.
 	exportCopyEvery = time.Second
-	// exportAskWait is how long a node may take to say whether it has a file.
-	exportAskWait = 5 * time.Second
+	exportAskWait   = 5 * time.Second
 )
 
-// ShareExports lets other nodes read the files of exports, and copies theirs.
+// ShareExports registers the export RPC handlers and starts replicating export files.
 func (e *Bulk) ShareExports() {
 	if e.core.IsAlone() {
 		return
@@ -58,7 +56,7 @@ func (e *Bulk) ShareExports() {
 	e.core.GoWork(e.keepExports)
 }
 
-// plainExportID refuses what would lead out of the folder.
+// plainExportID prevents path traversal.
 func plainExportID(id string) error {
 	if id == "" || strings.ContainsAny(id, `./\`) {
 		return fmt.Errorf("invalid export ID %q", id)
@@ -66,15 +64,14 @@ func plainExportID(id string) error {
 	return nil
 }
 
-// fetchPiece writes bytes of a piece that another node has.
 func (e *Bulk) fetchPiece(ctx context.Context, node string, w io.Writer, id string, piece int, first, n int64) error {
 	le := binary.LittleEndian
 	question := le.AppendUint64(le.AppendUint64(le.AppendUint32(nil, uint32(piece)), uint64(first)), uint64(n))
 	return e.core.Host.Fetch(ctx, node, core.QuestionPiece, append(question, id...), w)
 }
 
-// findExport returns a node that has the whole file of an export; none when all say that they do
-// not, and an error when one of them does not answer.
+// findExport returns a peer with the complete file. If none is found, err is nil only if all peers
+// responded.
 func (e *Bulk) findExport(ctx context.Context, id string) (s exportState, node string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, exportAskWait)
 	defer cancel()
@@ -98,7 +95,6 @@ func (e *Bulk) findExport(ctx context.Context, id string) (s exportState, node s
 	return exportState{}, "", err
 }
 
-// keepExports copies and removes files for as long as the engine is open.
 func (e *Bulk) keepExports(ctx context.Context) {
 	if err := durable.MakeDir(e.core.FS, e.core.FS.PathJoin(e.node.Settings.Dir, exportsDir)); err != nil {
 		e.core.Log.Error("exports cannot be copied", "error", err)
@@ -123,7 +119,7 @@ func (e *Bulk) keepExports(ctx context.Context) {
 	}
 }
 
-// copyExports brings the files of this node to what the catalog says.
+// copyExports syncs local export files with the catalog.
 func (e *Bulk) copyExports(ctx context.Context) error {
 	e.exporting.Lock()
 	defer e.exporting.Unlock()
@@ -147,7 +143,6 @@ func (e *Bulk) copyExports(ctx context.Context) error {
 	return err
 }
 
-// eachExport visits the exports of all projects.
 func (e *Bulk) eachExport(visit func(*catalog.Document, *exportContent) error) error {
 	v := e.core.Catalog.View()
 	for _, p := range v.Projects() {
@@ -165,8 +160,8 @@ func (e *Bulk) eachExport(visit func(*catalog.Document, *exportContent) error) e
 	return nil
 }
 
-// copyExport copies the file of an export, if somebody has it. What this node has begun to write
-// as an earlier leader is written over.
+// copyExport fetches the file if a peer has it, overwriting any partial file from an earlier
+// leadership term.
 func (e *Bulk) copyExport(ctx context.Context, id string) error {
 	whole, node, err := e.findExport(ctx, id)
 	if node == "" {

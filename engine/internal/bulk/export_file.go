@@ -16,16 +16,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The file of an export lies in pieces, exp_….0, exp_….1, and so on. Each is on disk before the
-// export's own file names it together with the cursor of what follows. A crash costs the piece
-// that was being written.
+// Export files are stored in chunks: exp_….0, exp_….1 and so on. A chunk is durable before the
+// state file records it and the next cursor, so a crash loses at most one chunk.
 
-// exportsDir holds them, in a data directory.
 const exportsDir = "exports"
 
-// exportState is the file of an export.
+// exportState is the checkpoint of an export file.
 type exportState struct {
-	Pieces []int64 `json:"pieces"` // their sizes
+	Pieces []int64 `json:"pieces"` // sizes in bytes
 	Rows   int64   `json:"rows"`
 	Next   string  `json:"next,omitempty"` // cursor
 	Done   bool    `json:"done,omitempty"`
@@ -47,7 +45,7 @@ func (e *Bulk) piecePath(id string, piece int) string {
 	return fmt.Sprintf("%s.%d", e.exportPath(id), piece)
 }
 
-// readExportState returns the zero state where nothing was written.
+// readExportState returns the zero state if no checkpoint exists.
 func (e *Bulk) readExportState(id string) (s exportState, err error) {
 	f, err := e.core.FS.Open(e.exportPath(id))
 	if errors.Is(err, os.ErrNotExist) {
@@ -60,7 +58,7 @@ func (e *Bulk) readExportState(id string) (s exportState, err error) {
 	return s, errors.Join(err, f.Close())
 }
 
-// addPiece writes a piece, and then that it is there.
+// addPiece durably writes a chunk, then the checkpoint.
 func (e *Bulk) addPiece(id string, s *exportState, piece []byte) error {
 	use, err := e.node.Disk.Room.Ask(int64(len(piece)))
 	if err != nil {
@@ -79,16 +77,16 @@ func (e *Bulk) addPiece(id string, s *exportState, piece []byte) error {
 	return durable.WritePrivateFile(e.core.FS, e.exportPath(id), state)
 }
 
-// ExportFile is a finished file. Read it with WriteTo.
+// ExportFile is a finished export. Download it with Write.
 type ExportFile struct {
 	e      *Bulk
 	id     string
 	state  exportState
-	node   string // that has it; empty for this one
+	node   string // peer that has the file; empty if local
 	Format string
 }
 
-// ExportFile opens the file of an export.
+// ExportFile opens a finished export.
 func (e *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportFile, error) {
 	d, err := e.core.FindDocument(ctx, &c, exportKind, id, core.RoleViewer)
 	if err != nil {
@@ -114,10 +112,10 @@ func (e *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportF
 	return &ExportFile{e, d.ID, state, node, x.Request.Format}, nil
 }
 
-// Size is that of the whole file.
+// Size returns the file size in bytes.
 func (f *ExportFile) Size() int64 { return f.state.bytes() }
 
-// Write copies the bytes from first on, as many as length says, to w, while the caller may read.
+// Write copies length bytes from offset first to w. It stops if the caller loses access.
 func (f *ExportFile) Write(ctx context.Context, c core.Call, w io.Writer, first, length int64) error {
 	if length == 0 {
 		return nil
@@ -149,7 +147,6 @@ func (f *ExportFile) Write(ctx context.Context, c core.Call, w io.Writer, first,
 	return nil
 }
 
-// writePiece copies bytes of a piece that is on this node.
 func (e *Bulk) writePiece(w io.Writer, id string, piece int, first, n int64) error {
 	file, err := e.core.FS.Open(e.piecePath(id, piece), vfs.SequentialReadsOption)
 	if err != nil {
@@ -159,7 +156,6 @@ func (e *Bulk) writePiece(w io.Writer, id string, piece int, first, n int64) err
 	return errors.Join(err, file.Close())
 }
 
-// removeExportFiles removes the files of exports that are not there any more.
 func (e *Bulk) removeExportFiles(living map[string]bool) error {
 	dir := e.core.FS.PathJoin(e.node.Settings.Dir, exportsDir)
 	names, err := e.core.FS.List(dir)
@@ -177,7 +173,6 @@ func (e *Bulk) removeExportFiles(living map[string]bool) error {
 	return errors.Join(errs...)
 }
 
-// removeExportFile removes what there is of one file.
 func (e *Bulk) removeExportFile(id string) error {
 	names, err := e.core.FS.List(e.core.FS.PathJoin(e.node.Settings.Dir, exportsDir))
 	if err != nil {

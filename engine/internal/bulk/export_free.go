@@ -8,13 +8,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An export may be of the codes of a campaign that nobody has, and keep them: see offers/kept.go.
+// An export can select, and optionally reserve, a campaign's unassigned codes.
 
 func isOfFreeCodes(req *wire.ExportCreate) bool {
 	return req.FreeCodes || req.KeepCodes || req.KeptID != ""
 }
 
-// chooseFree says in an export which codes it is of, and keeps them if it asks for that.
+// chooseFree records the selected codes in x and reserves them if requested.
 func (e *Bulk) chooseFree(ctx context.Context, c *core.Call, x *exportContent) error {
 	req := &x.Request
 	switch {
@@ -45,7 +45,7 @@ func (e *Bulk) chooseFree(ctx context.Context, c *core.Call, x *exportContent) e
 	return err
 }
 
-// tellApart adds what sets a file apart from others of its kind: its campaign, its purpose, and whether its codes are still kept.
+// tellApart sets the export's campaign, purpose and reservation status.
 func (e *Bulk) tellApart(out *wire.Export, project uint32, x *exportContent) {
 	out.Purpose = x.Request.Purpose
 	v := e.core.Catalog.View()
@@ -59,10 +59,9 @@ func (e *Bulk) tellApart(out *wire.Export, project uint32, x *exportContent) {
 	}
 }
 
-// keptVersion is the active version from which every node leaves the other codes out of such a file.
+// keptVersion is the first log version in which all nodes can filter exports to unassigned codes.
 const keptVersion = 3
 
-// belongs reports whether an object is for the file.
 func (e *Bulk) belongs(x *exportContent, object []byte) (bool, error) {
 	if x.FreeOf == 0 && !x.Request.SingleUse {
 		return true, nil

@@ -9,15 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A file with money says in which currency it is: an import elsewhere would take 1500 forints for 1500 euros.
+// Exports with amounts include the currency so that another project cannot import 1500 HUF as 1500
+// EUR.
 
-// currencyColumn is the last column but priceUnit and pinColumn, unless somebody chose it.
+// currencyColumn is appended before priceUnit and pinColumn, unless selected explicitly.
 const currencyColumn = "currency"
 
-// currencyMember is what encoders add to an object: the currency of its amounts; "" for points.
+// currencyMember is a synthetic JSON field. It is empty for points.
 const currencyMember = "$currency"
 
-// isMoney reports the path of a member with amounts.
 func isMoney(path string) bool {
 	name := path[strings.LastIndexByte(path, '.')+1:]
 	switch {
@@ -31,7 +31,7 @@ func isMoney(path string) bool {
 
 type encoder[T any] func(dst []byte, o *T) ([]byte, error)
 
-// inCurrency adds currencyMember to what encode writes; nil is the encoder of answers.
+// inCurrency wraps encode to add currencyMember. A nil encode uses the API response encoding.
 func inCurrency[T any](encode encoder[T], currency func(*T) string) encoder[T] {
 	return func(dst []byte, o *T) (_ []byte, err error) {
 		if encode == nil {
@@ -47,12 +47,10 @@ func inCurrency[T any](encode encoder[T], currency func(*T) string) encoder[T] {
 	}
 }
 
-// always is for objects whose amounts are in the project's currency.
 func always[T any](p *catalog.Project) func(*T) string {
 	return func(*T) string { return p.Currency }
 }
 
-// currencyOfVoucher is that of what a voucher is worth.
 func currencyOfVoucher(p *catalog.Project) func(*wire.Voucher) string {
 	return func(v *wire.Voucher) string {
 		switch {

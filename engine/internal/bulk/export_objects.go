@@ -15,31 +15,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An export reads a list as its callers do, page by page, and writes some members of each
-// object. To export another kind of object, add a case to exportOf.
+// Exports page through the regular list operations. To support a new object type, add a case to
+// exportedOf.
 
-// exported is one kind of object for exports.
+// exported describes an exportable object type.
 type exported struct {
 	shape *offers.Shape
-	// columns are names that mean something else than in a filter. A path that no object has is
-	// an empty column: their programs ask for it.
+	// columns overrides filter paths by column name. Nonexistent paths yield empty columns for
+	// client compatibility.
 	columns map[string]string
-	// preset are the columns of a request that names none.
-	preset []string
-	// priced: an import reads the file, prices too.
+	preset  []string
+	// priced is set if the file's prices can be reimported.
 	priced bool
-	// codes: an import reads the file, and makes codes.
-	codes bool
-	// moneyless: the objects have no amounts.
+	// codes is set if the file can be reimported as codes.
+	codes     bool
 	moneyless bool
-	// unordered: the file cannot be put in another order.
+	// unordered is set if sorting is unsupported.
 	unordered bool
-	// read hands out the JSON of the objects of a page, and returns the cursor of the next one,
-	// "" at the end.
+	// read visits the JSON of each object in a page and returns the next cursor, or "" at the end.
 	read func(ctx context.Context, c core.Call, p offers.Page, see func(object []byte) error) (next string, err error)
 }
 
-// nothing is the path of a column that is always empty.
 const nothing = "$nothing"
 
 var (
@@ -63,7 +59,7 @@ var (
 		"loyalty_referred_customers": "loyalty.referred_customers"}
 )
 
-// exportOf returns the kind of object that a request names; nil for none.
+// exportOf returns nil for an unknown object type.
 func (e *Bulk) exportOf(p *catalog.Project, req *wire.ExportCreate) *exported {
 	kind := e.exportedOf(p, req)
 	if kind != nil && !kind.moneyless {
@@ -140,7 +136,7 @@ func (e *Bulk) exportedOf(p *catalog.Project, req *wire.ExportCreate) *exported 
 	return nil
 }
 
-// eachObject hands out a page as JSON. Without encode it is that of answers.
+// eachObject visits each object of a page as JSON. A nil encode uses the API response encoding.
 func eachObject[T any](l *wire.List[T], err error, encode encoder[T], see func([]byte) error) (next string, _ error) {
 	if err != nil {
 		return "", err
@@ -163,7 +159,7 @@ func eachObject[T any](l *wire.List[T], err error, encode encoder[T], see func([
 	return l.NextCursor, nil
 }
 
-// productSourceColumn names the product of a SKU as other servers know it, too.
+// productSourceColumn identifies a SKU's product portably.
 const productSourceColumn, productSourceMember = "product_source_id", "$product_source_id"
 
 func (e *Bulk) encodeSKU(p *catalog.Project) encoder[wire.SKU] {
@@ -181,7 +177,7 @@ func (e *Bulk) encodeSKU(p *catalog.Project) encoder[wire.SKU] {
 	}
 }
 
-// encodeExported adds to a voucher what it is worth.
+// encodeExported encodes v with a synthetic $value field.
 func encodeExported(dst []byte, v *wire.Voucher) ([]byte, error) {
 	dst = v.AppendJSON(dst)
 	dst = append(dst[:len(dst)-1], `,"$value":`...)
@@ -200,8 +196,7 @@ func encodeExported(dst []byte, v *wire.Voucher) ([]byte, error) {
 	return append(dst, '}'), nil
 }
 
-// eachTransaction goes through the ledgers card by card, so that each is whole. The page is one
-// of cards.
+// eachTransaction paginates by card, so each ledger is complete.
 func (e *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, campaign string, see func([]byte) error) (next string, err error) {
 	w, err := e.offers.ReadFilters(&c, offers.ProjectOf(&c, e.core.Catalog.View()), offers.TransactionShape(), p.Filters)
 	if err != nil {
@@ -227,7 +222,7 @@ func (e *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, 
 		for more := true; more; more = of.Cursor != "" {
 			entries, err := e.offers.Transactions(ctx, c, l.Data[i].ID, of)
 			if core.IsKey(err, wire.KeyNotFound) {
-				break // deleted between the two lists
+				break // deleted concurrently
 			}
 			if of.Cursor, err = eachObject(entries, err, inCurrency(withCode(l.Data[i].Code), func(*wire.Transaction) string { return card }), see); err != nil {
 				return "", err
@@ -240,7 +235,7 @@ func (e *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, 
 	return l.NextCursor, nil
 }
 
-// codeMember is the code of the card in an entry of its ledger, which itself has the id alone.
+// codeMember adds the card's code to ledger entries, which have only its ID.
 const codeMember = "$code"
 
 func withCode(code string) encoder[wire.Transaction] {
@@ -254,7 +249,6 @@ func withCode(code string) encoder[wire.Transaction] {
 	}
 }
 
-// column returns the path of a column.
 func (x *exported) column(name string) (string, bool) {
 	if path, ok := x.columns[name]; ok {
 		return path, true
@@ -262,7 +256,6 @@ func (x *exported) column(name string) (string, bool) {
 	return x.shape.Path(name)
 }
 
-// known lists the names that are no paths, for a message.
 func (x *exported) known() string {
 	names := slices.Concat(x.preset, slices.Collect(maps.Keys(x.columns)), x.shape.Names())
 	slices.Sort(names)

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// exportRows writes the columns of objects, as CSV or as one JSON object a line.
+// exportRows writes objects as CSV or JSON Lines.
 type exportRows struct {
 	out     *bytes.Buffer
 	csv     *csv.Writer // nil: JSON
@@ -21,23 +21,23 @@ type exportRows struct {
 	paths   []string
 	cells   []string
 	unit    bool // the last column is priceUnit
-	lacks   bool // the file has codes, and does not say which of them have a PIN
-	major   bool // amounts are in the units of their currency
+	lacks   bool // the file has codes but no pinColumn
+	major   bool // amounts are in major units
 	members wire.Members
 	at      offers.MemberReader
 }
 
-// priceUnit is a column that says in which unit the prices of its row are, such as wire.AmountsMinor. People write
-// 4.50 where an export has 450, and an import could not tell the two apart by the columns that somebody chose.
+// priceUnit is the column that lets an import distinguish major units (4.50) from minor units
+// (450).
 const priceUnit = "price_unit"
 
-// pinColumn says that a code has a PIN. Without it an import would make a card that pays with its number alone.
+// pinColumn marks codes with a PIN, so that reimporting cannot silently create unprotected cards.
 const pinColumn = "has_pin"
 
-// errHasPIN says that a file needs pinColumn, too. Files without such a code keep the columns that were asked for.
+// errHasPIN restarts an export with pinColumn added. Other exports keep the requested columns.
 var errHasPIN = errors.New("a code of the export has a PIN")
 
-// newExportRows begins a file, or goes on with one. pins says that an earlier try has ended with errHasPIN.
+// newExportRows starts or resumes a file. Set pins if an earlier attempt returned errHasPIN.
 func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pins bool, at offers.MemberReader) (*exportRows, error) {
 	r := &exportRows{out: out, names: req.Parameters.Fields, at: at}
 	if len(r.names) == 0 {
@@ -45,13 +45,13 @@ func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pi
 	}
 	for _, name := range r.names {
 		path, ok := kind.column(name)
-		if !ok { // it was checked when the export was made, by another version
+		if !ok { // validated by a different server version
 			return nil, &wire.FieldError{Key: wire.KeyNotSupported, Field: "parameters.fields", Message: "contains " + name + ", which this version does not support"}
 		}
 		r.paths = append(r.paths, path)
 	}
 	own := ownExport(r.names)
-	// Who has chosen columns gets these, and no more than an import needs to read prices again.
+	// Extend an explicit column list only as needed to reimport prices.
 	adds := len(req.Parameters.Fields) == 0 || kind.priced && slices.Contains(r.paths, "price")
 	if adds && !kind.moneyless && slices.ContainsFunc(r.paths, isMoney) && !slices.Contains(r.names, currencyColumn) {
 		r.names, r.paths = append(slices.Clone(r.names), currencyColumn), append(r.paths, currencyMember)
@@ -68,14 +68,13 @@ func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pi
 	return r, nil
 }
 
-// head writes the names of the columns.
 func (r *exportRows) head() {
 	if r.csv != nil {
 		names := r.names
 		if r.unit {
 			names = append(slices.Clone(names), priceUnit)
 		}
-		_ = r.csv.Write(names) // a buffer takes everything
+		_ = r.csv.Write(names) // buffer writes cannot fail
 		r.csv.Flush()
 	}
 }
@@ -109,7 +108,7 @@ func (r *exportRows) add(object []byte) error {
 	return r.csv.Error()
 }
 
-// inUnits is an amount as people write it. Percentages, pieces and points stay as they are.
+// inUnits leaves percentages, quantities and points unchanged.
 func (r *exportRows) inUnits(path string, value []byte) []byte {
 	minor, err := strconv.ParseInt(string(value), 10, 64)
 	currency, unknown := coupon.ParseCurrency(cellOf(r.at(&r.members, currencyMember)))
@@ -122,7 +121,6 @@ func (r *exportRows) inUnits(path string, value []byte) []byte {
 	return []byte(currency.Decimal(minor))
 }
 
-// line writes an object with what there is of the columns.
 func (r *exportRows) line() {
 	separator := byte('{')
 	for i, path := range r.paths {
@@ -142,7 +140,7 @@ func (r *exportRows) line() {
 	r.out.WriteString("}\n")
 }
 
-// cellOf is a JSON value as a cell. Text that somebody wrote stays text in a spreadsheet.
+// cellOf converts a JSON value to a cell, escaping spreadsheet formulas.
 func cellOf(value []byte) string {
 	switch {
 	case len(value) == 0 || string(value) == "null":

@@ -16,26 +16,23 @@ import (
 )
 
 const (
-	// exportPieceBytes is what a crash costs at most, and what an export has in memory.
+	// exportPieceBytes bounds an export's memory use and the work lost in a crash.
 	exportPieceBytes = 4 << 20
-	// exportBytesMax bounds a file: fifty million codes.
-	exportBytesMax = 8 << 30
-	// exportLookEvery is how often files are looked for that have become too old.
+	// exportBytesMax allows about 50 million codes.
+	exportBytesMax  = 8 << 30
 	exportLookEvery = 10 * time.Minute
-	// exportRetry is when something that failed for a while is tried again.
-	exportRetry = 10 * time.Second
+	exportRetry     = 10 * time.Second
 )
 
-// exportSoon makes the runner look for work. It never waits.
+// exportSoon never blocks.
 func (e *Bulk) exportSoon() {
 	select {
 	case e.exportKick <- struct{}{}:
-	default: // it will look anyway
+	default: // already signaled
 	}
 }
 
-// runExports writes one file after the other, the oldest export first, until the engine is
-// closed. The next start goes on where this one stopped.
+// runExports writes exports one at a time, oldest first, resuming after a restart.
 func (e *Bulk) runExports(ctx context.Context) {
 	if err := durable.MakeDir(e.core.FS, e.core.FS.PathJoin(e.node.Settings.Dir, exportsDir)); err != nil {
 		e.core.Log.Error("exports cannot be written", "error", err)
@@ -59,7 +56,6 @@ func (e *Bulk) runExports(ctx context.Context) {
 	}
 }
 
-// writeExports writes what is asked for, and removes what is too old.
 func (e *Bulk) writeExports(ctx context.Context) error {
 	for {
 		next, err := e.tidyExports(ctx)
@@ -72,8 +68,7 @@ func (e *Bulk) writeExports(ctx context.Context) error {
 	}
 }
 
-// tidyExports removes old exports and files that nobody wants, and returns the oldest export
-// that is to be written.
+// tidyExports removes expired exports and orphaned files, and returns the oldest pending export.
 func (e *Bulk) tidyExports(ctx context.Context) (next *catalog.Document, err error) {
 	e.exporting.Lock()
 	defer e.exporting.Unlock()
@@ -99,7 +94,7 @@ func (e *Bulk) tidyExports(ctx context.Context) (next *catalog.Document, err err
 	return next, e.removeExportFiles(living)
 }
 
-// writeExport writes a file to its end. A nil error means that the export is over, or deleted.
+// writeExport returns nil once the export has finished, failed permanently or been deleted.
 func (e *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 	e.exporting.Lock()
 	defer e.exporting.Unlock()
@@ -119,7 +114,7 @@ func (e *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 		return err
 	}
 	err = e.writePieces(ctx, c, d, &x, &state)
-	if errors.Is(err, errHasPIN) { // the pieces are forgotten before the first is written over
+	if errors.Is(err, errHasPIN) { // reset the checkpoint before overwriting chunks
 		state = exportState{PINs: true}
 		if err = e.addPiece(d.ID, &state, nil); err == nil {
 			err = e.writePieces(ctx, c, d, &x, &state)
@@ -140,7 +135,7 @@ func (e *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 	return err
 }
 
-// finalError returns the error that asking again would not change, nil for another one.
+// finalError returns err if it is not retryable, and nil otherwise.
 func finalError(err error) *wire.Error {
 	var told *wire.Error
 	if !errors.As(err, &told) {
@@ -153,10 +148,9 @@ func finalError(err error) *wire.Error {
 	return told
 }
 
-// errExportGone ends the writing of an export that was deleted.
 var errExportGone = errors.New("the export was deleted")
 
-// noteExport writes down how far an export is; gone: it was deleted.
+// noteExport stores x in the catalog and reports whether the export was deleted.
 func (e *Bulk) noteExport(ctx context.Context, c *core.Call, d *catalog.Document, x *exportContent) (gone bool, err error) {
 	body, err := json.Marshal(x)
 	if err != nil {
@@ -169,7 +163,7 @@ func (e *Bulk) noteExport(ctx context.Context, c *core.Call, d *catalog.Document
 	return false, err
 }
 
-// writePieces goes on from the state's cursor. A piece ends where a page does.
+// writePieces resumes from the checkpoint. Chunks end on page boundaries.
 func (e *Bulk) writePieces(ctx context.Context, c core.Call, d *catalog.Document, x *exportContent, s *exportState) error {
 	p := offers.ProjectOf(&c, e.core.Catalog.View())
 	kind := e.exportOf(p, &x.Request)

@@ -19,8 +19,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportHistory takes a file of orders or redemptions that another system has exported, and a job writes them down as past.
-// Of how it takes Dates and Answers.
+// ImportHistory starts a job that imports another system's orders or redemptions as history. It
+// uses the hints Dates, Answers and Map.
 func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
 	if err := e.mayImportHistory(ctx, &c); err != nil {
 		return nil, err
@@ -46,7 +46,7 @@ func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, how wire.ImportHi
 	return accepted, nil
 }
 
-// TryHistory says what would come of such a file, and changes nothing.
+// TryHistory is a dry run of ImportHistory.
 func (e *Bulk) TryHistory(ctx context.Context, c core.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
 	if err := e.mayImportHistory(ctx, &c); err != nil {
 		return nil, err
@@ -64,8 +64,8 @@ func (e *Bulk) TryHistory(ctx context.Context, c core.Call, how wire.ImportHints
 	return e.tryEach(ctx, c, put.Spool, put.Kind, &jobs.ImportParams{Format: jobs.FormatLines}, report)
 }
 
-// mayImportHistory asks for the rights of the job, which works in its own name. Any file may say that a card has paid, and a
-// rollback puts that on the card.
+// mayImportHistory checks permissions up front, because the job runs as the system. The balances
+// scope is needed since rolling back an imported card payment credits the card.
 func (e *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
 	if err := e.offers.MayEdit(ctx, c); err != nil {
 		return err
@@ -76,8 +76,8 @@ func (e *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
 	return e.core.CheckWrite(c, catalog.OrdersVersion)
 }
 
-// spoolHistory reads an upload, and spools its orders for a job. The report says how it was read, also with an error; learned
-// is what the project is to remember.
+// spoolHistory parses an upload and spools its orders. The report is valid even on error; learned
+// holds the answers to save.
 func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHints, body io.Reader) (put *catalog.PutJob, report *wire.ImportReport, learned map[string]wire.ImportAnswer, err error) {
 	r, report, p := e.Jobs.Runner, jobs.NewReport(), offers.ProjectOf(c, e.core.Catalog.View())
 	report.Format = FormatCSV
@@ -114,7 +114,7 @@ func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHi
 	return nil, report, nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
 }
 
-// spoolOrders writes the file of the job, one order a line.
+// spoolOrders spools the orders as JSON Lines.
 func (e *Bulk) spoolOrders(ctx context.Context, file *orders.File, job *catalog.NewJob) (err error) {
 	in, out := io.Pipe()
 	written := make(chan int64)
@@ -129,7 +129,7 @@ func (e *Bulk) spoolOrders(ctx context.Context, file *orders.File, job *catalog.
 		written <- count
 	}()
 	job.Spool, job.Digest, _, err = e.Jobs.Runner.Spool(ctx, in, coupon.UploadBytesMax)
-	in.CloseWithError(err) // where it was not read to its end
+	in.CloseWithError(err) // unblock the writer
 	job.Total = <-written
 	return err
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// listOfOrders is wire.ImportAnswer.List of what is answered about past orders.
+// listOfOrders is the wire.ImportAnswer.List of order history files.
 const listOfOrders = "orders"
 
 // openOrders opens a file of orders with its mapping and answers, and adds the mapping table and the
@@ -59,7 +59,7 @@ func openOrders(open func() (*spreadsheet.Table, error), o orders.Options, hints
 	return file, talk.Learned(), err
 }
 
-// addRows gives a survey all rows that can be read.
+// addRows skips malformed rows.
 func addRows(rows *spreadsheet.Table, to *mapping.Survey) error {
 	for {
 		cells, err := rows.Read()

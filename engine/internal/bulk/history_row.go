@@ -15,8 +15,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order of a file is written as a shop would write it: first the order, then a redemption for each code, all of them past.
-// Each step can be repeated. So a job goes on after a crash, and a file that is sent again adds what was missing.
+// A history row writes the order, then one redemption per code. Each step is idempotent, so
+// resuming or reuploading adds only what is missing.
 
 func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
 	o := new(orders.Order)
@@ -52,8 +52,9 @@ func customerOf(o *orders.Order) *wire.Customer {
 	return o.Customer.Customer()
 }
 
-// writePastOrder writes an order that is not there yet. One that is there may have been changed here: the file only says that
-// it was paid or cancelled since. over: the order is cancelled or was exchanged, so the codes of the file do not fit it.
+// writePastOrder creates the order. An existing order may have local edits, so only payment or
+// cancellation is applied. It returns true if the order was canceled or exchanged, in which case
+// the file's codes no longer apply.
 func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *orders.Order) (over bool, err error) {
 	was, err := e.offers.FindOrder(ctx, &c, offers.ProjectOf(&c, e.core.Catalog.View()), o.Number)
 	if err != nil {
@@ -61,7 +62,7 @@ func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *orders.Order)
 	}
 	req := &wire.OrderPut{Order: wire.Order{SourceID: o.Number, Status: o.Status}, Past: wire.Some(true)}
 	switch sale := was.Sale; {
-	case sale == nil || !was.IsPast(): // the second is refused
+	case sale == nil || !was.IsPast(): // PutOrder rejects the latter
 		req.Currency, req.Amount, req.DiscountAmount, req.Items = o.Currency, wire.Some(o.Amount), wire.Some(o.Discount), o.Items
 		req.Customer, req.CreatedAt = customerOf(o), wire.Some(o.Placed)
 	case sale.IsCancelled():
@@ -75,7 +76,7 @@ func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *orders.Order)
 	return o.Status == wire.OrderCanceled || was.WasChanged(), err
 }
 
-// writePastCodes writes a redemption for each code that is known here, and names the others.
+// writePastCodes records a redemption per known code and lists unknown codes in its error.
 func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *orders.Order) error {
 	var known []pastCode
 	var unknown []string
@@ -87,7 +88,7 @@ func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *orders.Order)
 			unknown = append(unknown, fmt.Sprintf("%q", code.Code))
 		case !l.View.IsGift:
 			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code}, off: code.Took})
-		case o.Refunded > 0 || o.Unclear && code.Points == 0: // nobody knows what the card has got back already
+		case o.Refunded > 0 || o.Unclear && code.Points == 0: // the amount refunded to the card is unknown
 		case l.View.InPoints() && code.Points > 0:
 			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code, Reward: wire.RewardUse{Points: wire.Some(code.Points)}}})
 		case !l.View.InPoints() && code.Took > 0:
@@ -109,14 +110,13 @@ func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *orders.Order)
 		". To count its use, import the code and upload the file again")
 }
 
-// pastCode is a code of an order that gets a redemption.
 type pastCode struct {
 	use wire.Redeemable
-	off int64 // of a discount
+	off int64 // discount amount
 }
 
-// redeemedOrder is the order as its redemptions have it, by which a return is computed. It never has more left to refund than
-// the customer has paid and not got back: what other discounts and cards took, and what was refunded, is off its amount.
+// redeemedOrder returns the order from which returns are computed. It subtracts other discounts,
+// cards and refunds, so the refundable amount never exceeds the customer's net payment.
 func redeemedOrder(o *orders.Order, known []pastCode) wire.Order {
 	order := wire.Order{SourceID: o.Number, Currency: o.Currency, Amount: wire.Some[int64](0)}
 	if o.Unclear {
@@ -131,7 +131,8 @@ func redeemedOrder(o *orders.Order, known []pastCode) wire.Order {
 	for _, code := range known {
 		amount += code.off + code.use.Gift.Credits.Value
 	}
-	if order.Amount = wire.Some(amount); o.Refunded == 0 { // else nobody knows which of them she still has
+	// after a refund the remaining items are unknown
+	if order.Amount = wire.Some(amount); o.Refunded == 0 {
 		order.Items = o.Items
 	}
 	return order

@@ -18,35 +18,33 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportRequest says what a file of codes is, and what is to become of it.
+// ImportRequest describes a file and how to import it.
 type ImportRequest struct {
-	Campaign string // by name or id; "" for the campaigns that the rows name, and codes that stand alone
-	// Create is the campaign that gets all codes, instead of Campaign. It is made with the import,
-	// unless there is one of its name.
+	Campaign string // name or ID; if empty, each row's campaign, if any
+	// Create is an alternative to Campaign. It is created unless one with that name exists.
 	Create *wire.CampaignCreate
 	Format ImportFormat
-	DryRun bool // say what would come of it, and create nothing
-	// ByJob has a file that would be misread refused by its job, which fails at once and creates
-	// nothing: programs that know nothing of readings follow the job of each file that they send.
+	DryRun bool // only return a report
+	// ByJob reports a rejected file as an immediately failed job, for clients that expect a job for
+	// every upload.
 	ByJob bool
-	// Kind is that of ImportRows for a list of customers, products or SKUs, and "" for one of codes. Of the rest such a list takes
-	// Format, DryRun and Answers.
+	// Kind is an ImportRows kind, or empty for codes. If set, only Format, DryRun, Answers and Map
+	// apply.
 	Kind string
-	// Name is what the file of codes is called. Its job keeps it.
+	// Name is the file name stored with a code import job.
 	Name string
 	wire.ImportHints
 }
 
-// Import takes a file of codes: it is on disk with its digest before the answer,
-// and a job goes through it, also after a crash. With campaign "" the codes go to the campaigns that
-// their rows name, or stand alone.
+// Import durably spools a file of codes and starts a job. If campaign is empty, codes join their
+// row's campaign or are standalone.
 func (e *Bulk) Import(ctx context.Context, c core.Call, campaign string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
 	accepted, _, err := e.ImportFile(ctx, c, &ImportRequest{Campaign: campaign, Format: format}, body)
 	return accepted, err
 }
 
-// ImportFile is Import for a request that says more of the file. The whole file is read before there
-// is a job: one that would be misread is refused. The report is that of a dry run.
+// ImportFile is Import with options. It validates the whole file before starting a job. Only dry
+// runs return a report.
 func (e *Bulk) ImportFile(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error) {
 	switch {
 	case req.Kind == "":
@@ -123,15 +121,15 @@ func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	return accepted, nil, err
 }
 
-// fileImport is an import whose file was read.
+// fileImport is an import whose file has been analyzed.
 type fileImport struct {
 	req   *ImportRequest
-	found *catalog.Campaign // that all codes go to; nil for those that their rows name
+	found *catalog.Campaign // target campaign; nil if chosen per row
 	put   *catalog.PutJob
 	size  int64
 	*jobs.Studied
 	plan        *campaignPlan
-	collections []offers.ProductCategory // that are made with it
+	collections []offers.ProductCategory // to be created
 	segments    []wire.SegmentCreate
 }
 
@@ -145,7 +143,6 @@ func studyError(c *core.Call, err error) error {
 	return core.AsWire(c, err)
 }
 
-// campaignsOf finds out what the import does to campaigns.
 func (e *Bulk) campaignsOf(c *core.Call, i *fileImport) *campaignPlan {
 	r := i.Report
 	switch {
@@ -158,7 +155,7 @@ func (e *Bulk) campaignsOf(c *core.Call, i *fileImport) *campaignPlan {
 	return e.planCampaigns(c, i.Campaigns, exported)
 }
 
-// settleCampaigns adds to the report what the import does to campaigns.
+// settleCampaigns plans the campaigns and adds them to the report.
 func (e *Bulk) settleCampaigns(c *core.Call, i *fileImport) {
 	r := i.Report
 	i.plan = e.campaignsOf(c, i)
@@ -168,7 +165,6 @@ func (e *Bulk) settleCampaigns(c *core.Call, i *fileImport) {
 	r.Campaigns, r.Notes, r.Refused = i.plan.shown, append(r.Notes, i.plan.notes...), append(r.Refused, i.plan.refused...)
 }
 
-// importStudied begins the job of a file that was read, or refuses the file.
 func (e *Bulk) importStudied(ctx context.Context, c *core.Call, i *fileImport) (*wire.Accepted, error) {
 	put, report := i.put, *i.Report
 	discard := func(err error) (*wire.Accepted, error) {
@@ -194,7 +190,7 @@ func (e *Bulk) importStudied(ctx context.Context, c *core.Call, i *fileImport) (
 			}
 		}
 		if reply, err = e.putJob(ctx, c, refusal, said, into, put); len(put.Campaigns) == 0 || !core.IsKey(err, wire.KeyDuplicateFound) {
-			break // else somebody has just made one of the campaigns
+			break // retry only if a campaign was created concurrently
 		}
 	}
 	e.discardUnused(put.Spool, &reply, err)
@@ -216,8 +212,8 @@ func (e *Bulk) importStudied(ctx context.Context, c *core.Call, i *fileImport) (
 	return accepted, nil
 }
 
-// fillJob says in the job how the file is read, and which campaigns come with it. refusal is why there
-// can be none.
+// fillJob sets the job's parameters and new campaigns. The first result is non-nil if the file is
+// rejected.
 func (e *Bulk) fillJob(ctx context.Context, c *core.Call, i *fileImport) (refusal, err error) {
 	i.put.Campaigns, i.Params.Refused = nil, ""
 	switch text := strings.Join(i.Report.Refused, ". ") + ". Nothing was imported"; {
@@ -253,7 +249,6 @@ func (e *Bulk) fillJob(ctx context.Context, c *core.Call, i *fileImport) (refusa
 	return refusal, err
 }
 
-// madeBy lists the campaigns that were made with a job.
 func (e *Bulk) madeBy(job uint32) (made []wire.CampaignMade) {
 	v := e.core.Catalog.View()
 	if j := v.Job(job); j != nil {
@@ -266,7 +261,7 @@ func (e *Bulk) madeBy(job uint32) (made []wire.CampaignMade) {
 	return made
 }
 
-// asked adds what the campaign and the project say to the request.
+// asked combines req with campaign and project defaults.
 func (e *Bulk) asked(ctx context.Context, c *core.Call, req *ImportRequest, campaign *catalog.Campaign) *jobs.Asked {
 	p := offers.ProjectOf(c, e.core.Catalog.View())
 	how := wire.ImportReading{ImportHints: req.ImportHints, Currency: p.Currency, Legacy: e.core.IsLegacy(p)}
@@ -305,8 +300,7 @@ func (e *Bulk) asked(ctx context.Context, c *core.Call, req *ImportRequest, camp
 	return q
 }
 
-// rowCheck says why a row would not become a code, as far as that can be told without creating it. It
-// remembers the codes of one reading.
+// rowCheck returns a read-only row validator. It tracks duplicates, so use one per pass.
 func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, campaign *catalog.Campaign) jobs.RowCheck {
 	before, said := make(map[coupon.Hash]struct{}), make(map[coupon.Hash]standing)
 	return func(row *wire.VoucherImport) (*wire.Error, []wire.ImportDifference) {
@@ -356,7 +350,7 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 	}
 }
 
-// campaignFor is the campaign that a row goes to: that of the import, or else its own; nil for none.
+// campaignFor returns the import's campaign, else the row's, else nil.
 func (e *Bulk) campaignFor(p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) *catalog.Campaign {
 	if campaign == nil && row.Campaign != "" {
 		return e.campaignOfRow(p, row)
@@ -364,7 +358,6 @@ func (e *Bulk) campaignFor(p *catalog.Project, campaign *catalog.Campaign, row *
 	return campaign
 }
 
-// exists reports a code that the project has.
 func (e *Bulk) exists(p *catalog.Project, code string) bool {
 	r := e.offers.ResolveText(p, strings.TrimSpace(wire.FromSheet(code)), nil)
 	var l shard.Look
@@ -372,8 +365,8 @@ func (e *Bulk) exists(p *catalog.Project, code string) bool {
 	return l.View.Found && !l.View.Deleted
 }
 
-// thereAsWritten refuses a code that is there with the very signs of the file, as an earlier version took it: a card
-// would have its money twice.
+// thereAsWritten rejects a code that an earlier version imported without normalization, to avoid
+// duplicating a card's balance.
 func (e *Bulk) thereAsWritten(c *core.Call, p *catalog.Project, row *wire.VoucherImport) error {
 	if row.Written == "" {
 		return nil
@@ -386,5 +379,5 @@ func (e *Bulk) thereAsWritten(c *core.Call, p *catalog.Project, row *wire.Vouche
 	return nil
 }
 
-// duplicatesMax bounds the memory of a dry run: codes of a longer file are compared with its first ones.
+// duplicatesMax bounds dry run memory. Later rows are compared only with this many initial ones.
 const duplicatesMax = 1_000_000

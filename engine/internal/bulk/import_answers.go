@@ -16,26 +16,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What was answered about a list is a document of the project, one for each column. Package mapping makes its key.
+// Saved import answers are project documents, one per column, keyed by package mapping.
 
 var answerKind = core.DocumentKind{Kind: catalog.DocumentImportAnswer, Name: "import answer", Op: core.OpImportAnswer, Invalid: wire.KeyInvalidPayload}
 
 const (
-	// answersMax bounds those of a project: each import reads all of them. A shop has some dozen.
+	// answersMax is a per-project limit, because every import loads all answers.
 	answersMax = 1000
-	// answersSince is the version of the log whose nodes read the meanings and the questions of a job.
+	// answersSince is the first log version that supports meanings and questions in jobs.
 	answersSince = 3
 )
 
-// ImportAnswers lists what the project remembers of the answers about its lists.
+// ImportAnswers lists the project's saved import answers.
 func (e *Bulk) ImportAnswers(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.ImportAnswer], error) {
 	return offers.ListDocuments(ctx, e.offers, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
-		answer, _ := answerOf(d) // of one that cannot be read the id is enough to forget it
+		answer, _ := answerOf(d) // the ID suffices to delete an unreadable answer
 		return answer
 	})
 }
 
-// DeleteImportAnswer forgets an answer: the next list with that column is asked again.
+// DeleteImportAnswer deletes a saved answer, so the next import raises the question again.
 func (e *Bulk) DeleteImportAnswer(ctx context.Context, c core.Call, id string) error {
 	return e.core.DeleteDocument(ctx, &c, answerKind, id)
 }
@@ -46,7 +46,7 @@ func answerOf(d *catalog.Document) (a wire.ImportAnswer, err error) {
 	return a, err
 }
 
-// memory returns the answers of the caller's project by their keys. One that a later version wrote is asked again.
+// memory returns the project's answers by key, skipping those written by a newer version.
 func (e *Bulk) memory(c *core.Call) map[string]wire.ImportAnswer {
 	all := map[string]wire.ImportAnswer{}
 	e.core.Catalog.View().EachDocument(c.Caller.Project, answerKind.Kind, func(d *catalog.Document) {
@@ -57,7 +57,7 @@ func (e *Bulk) memory(c *core.Call) map[string]wire.ImportAnswer {
 	return all
 }
 
-// remember keeps the answers of an import that has its job. That job runs in any case, so what goes wrong here is a note.
+// remember reports failures as notes, because the job has already started.
 func (e *Bulk) remember(ctx context.Context, c *core.Call, learned map[string]wire.ImportAnswer) (notes []string) {
 	if len(learned) == 0 {
 		return nil
@@ -70,7 +70,7 @@ func (e *Bulk) remember(ctx context.Context, c *core.Call, learned map[string]wi
 			return []string{"the answers were not saved because the project has too many saved answers: delete some"}
 		}
 		if known[key] = answer; is && answer.Kind != wire.QuestionColumn && answer.Kind != wire.QuestionWorth && sameAnswer(&was, &answer) {
-			continue // of those two kinds the newest counts
+			continue // the other two kinds are rewritten, since the newest wins
 		}
 		put := offers.Upsert{Key: key, Said: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
 		if _, err := e.offers.UpsertDocument(ctx, &own, answerKind, put); err != nil {
@@ -98,7 +98,8 @@ func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 	}
 }
 
-// withQuestions gives the job what is open, once all nodes can read that. What was answered cannot be left out.
+// withQuestions stores open questions in p if all nodes support them. It fails if p has answers
+// that they do not support.
 func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
 	if p.Reading != nil && len(p.Reading.Map) > 0 {
 		if err := e.core.RequireVersion(ctx, c, catalog.Format4); err != nil {
@@ -112,7 +113,7 @@ func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 	switch err := e.core.RequireVersion(ctx, c, answersSince); {
 	case err == nil:
 		file, corrected := p.File, p.Corrected
-		p.File, p.Corrected = nil, nil // the questions come first
+		p.File, p.Corrected = nil, nil // questions have priority for the space
 		p.Ask(mapping.ForJob(open))
 		p.File, p.Corrected = file, corrected
 		p.Fit()
@@ -124,7 +125,6 @@ func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 	return nil
 }
 
-// tell adds to the answer of an import what its report says.
 func tell(to *wire.Accepted, r *wire.ImportReport) {
 	if len(r.MetadataColumns) > 0 {
 		to.MetadataColumns = &r.MetadataColumns

@@ -13,24 +13,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Campaigns that the rows of a file name. One that is there gets the codes, if it fits. Others are made
-// as the file has them, or of what their codes have in common, in the log entry that begins the
-// import.
+// Rows may name campaigns. Existing campaigns must be compatible. Missing ones are created in the
+// log entry that starts the import, from the file's terms or from what their codes share.
 
-// campaignPlan is what an import does to campaigns.
 type campaignPlan struct {
 	shown   []wire.ImportCampaign
 	create  []catalog.CreateCampaign
-	rules   [][]wire.ValidationRuleCreate // that those of create follow
+	rules   [][]wire.ValidationRuleCreate // parallel to create
 	notes   []string
 	refused []string
 }
 
-// planCampaigns changes nothing. Of an exported file it wants each campaign that is not there whole.
+// planCampaigns is read-only. An exported file must include the terms of each missing campaign.
 func (e *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported bool) *campaignPlan {
 	v, plan := e.core.Catalog.View(), new(campaignPlan)
 	p := offers.ProjectOf(c, v)
-	size, last := 0, "" // the campaign after those that fit
+	size, last := 0, "" // last is the first campaign that does not fit
 	for _, f := range found {
 		shown := wire.ImportCampaign{Name: f.Name, Codes: f.Codes}
 		refuse := func(text string) { plan.refused = append(plan.refused, "the campaign "+f.Name+" "+text) }
@@ -73,7 +71,7 @@ func (e *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported
 	return plan
 }
 
-// unfit says why a campaign cannot take the codes that name it; "" if it can.
+// unfit returns why campaign cannot accept the codes, or "".
 func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.CampaignFound) string {
 	const other = ". Use a different name in the file to create a new campaign"
 	kind := f.Alike.Voucher.Type
@@ -101,7 +99,6 @@ func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.Campaig
 	return ""
 }
 
-// sayCampaign is the campaign that a file names, as a request would make it.
 func (e *Bulk) sayCampaign(c *core.Call, f *jobs.CampaignFound) (*campaignCopy, error) {
 	said := &campaignCopy{Campaign: f.Alike}
 	if f.Text == "" {
@@ -135,11 +132,12 @@ func (e *Bulk) sayCampaign(c *core.Call, f *jobs.CampaignFound) (*campaignCopy, 
 	return said, nil
 }
 
-// sayRules lets a campaign follow the validation rules that all of its codes follow.
+// sayRules moves rules shared by all codes to their campaign.
 func (e *Bulk) sayRules(c *core.Call, f *jobs.CampaignFound, said *campaignCopy) error {
 	v := e.core.Catalog.View()
 	for _, id := range f.Rules {
-		if rule, ok := v.ValidationRuleByID(c.Caller.Project, id); ok { // else each code is refused
+		// otherwise each row is rejected
+		if rule, ok := v.ValidationRuleByID(c.Caller.Project, id); ok {
 			said.Rules = append(said.Rules, *offers.CopyRule(rule))
 		}
 	}
@@ -154,7 +152,6 @@ func (e *Bulk) sayRules(c *core.Call, f *jobs.CampaignFound, said *campaignCopy)
 	return nil
 }
 
-// madeNotes says what somebody should know of a campaign that an import makes.
 func (e *Bulk) madeNotes(m *catalog.CreateCampaign, said *campaignCopy) (notes []string) {
 	if len(m.Limits) > 0 {
 		notes = append(notes, "the limits of the campaign "+m.Name+" start from zero: the file does not include past usage")
@@ -168,7 +165,7 @@ func (e *Bulk) madeNotes(m *catalog.CreateCampaign, said *campaignCopy) (notes [
 	return append(notes, e.closedNote(&catalog.Campaign{Name: m.Name, Start: m.Start, End: m.End, Active: !m.Inactive && !m.Draft})...)
 }
 
-// closedNote says that nobody can redeem the codes of a campaign, whatever they say themselves.
+// closedNote warns of an expired or disabled campaign.
 func (e *Bulk) closedNote(campaign *catalog.Campaign) []string {
 	now := e.core.Clock.UnixMilli()
 	switch name := "the campaign " + campaign.Name; {
@@ -180,7 +177,6 @@ func (e *Bulk) closedNote(campaign *catalog.Campaign) []string {
 	return nil
 }
 
-// makeRules finds or makes the validation rules that the new campaigns follow.
 func (e *Bulk) makeRules(ctx context.Context, c *core.Call, plan *campaignPlan) error {
 	for i, rules := range plan.rules {
 		for n := range rules {
@@ -206,13 +202,13 @@ func definitionOf(req *wire.ValidationRuleCreate) *offers.RuleDefinition {
 	return &offers.RuleDefinition{Rules: req.Rules, Error: req.Error, ContextType: req.ContextType}
 }
 
-// sameRule returns the id of a validation rule that says the same, and makes one where there is none.
+// sameRule returns the ID of an identical rule, creating one if needed.
 func (e *Bulk) sameRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) (id string, err error) {
 	text, err := e.offers.DefineRule(ctx, c, req)
 	if err != nil {
 		return "", err
 	}
-	e.Jobs.rules.Lock() // of two at one instant the second finds the rule of the first
+	e.Jobs.rules.Lock() // prevents concurrent duplicates
 	defer e.Jobs.rules.Unlock()
 	e.core.Catalog.View().EachValidationRule(c.Caller.Project, func(r *catalog.ValidationRule) {
 		if bytes.Equal(r.Definition, text) {
@@ -223,7 +219,7 @@ func (e *Bulk) sameRule(ctx context.Context, c *core.Call, req *wire.ValidationR
 		return id, nil
 	}
 	quiet := *c
-	quiet.Key = "" // the caller's is for the import
+	quiet.Key = "" // the idempotency key belongs to the import
 	made, err := e.offers.CreateValidationRule(ctx, quiet, req)
 	if err != nil {
 		return "", err
@@ -231,7 +227,7 @@ func (e *Bulk) sameRule(ctx context.Context, c *core.Call, req *wire.ValidationR
 	return made.ID, nil
 }
 
-// campaignToBe finds the campaign that gets all codes of a file, or says how it will be.
+// campaignToBe returns the existing target campaign, or a preview of the new one.
 func (e *Bulk) campaignToBe(ctx context.Context, c *core.Call, req *wire.CampaignCreate) (*catalog.Campaign, error) {
 	if req.VouchersCount.Or(0) != 0 {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "campaign.vouchers_count", "is only for generated codes. Create the campaign first, then import the file into it")
@@ -243,7 +239,7 @@ func (e *Bulk) campaignToBe(ctx context.Context, c *core.Call, req *wire.Campaig
 	case err == nil || !core.IsKey(err, wire.KeyNotFound):
 		return found, err
 	}
-	said := *req // its days are settled where it is made
+	said := *req // copy: dates are resolved at creation
 	body, err := e.offers.CompileCampaign(c, offers.ProjectOf(c, e.core.Catalog.View()), &said)
 	if err == nil {
 		err = e.offers.RuleOfNew(ctx, c, req, body)
@@ -254,13 +250,12 @@ func (e *Bulk) campaignToBe(ctx context.Context, c *core.Call, req *wire.Campaig
 	return asMade(body), nil
 }
 
-// asMade is a campaign as it will be.
 func asMade(body *catalog.CreateCampaign) *catalog.Campaign {
 	return &catalog.Campaign{Name: body.Name, Start: body.Start, End: body.End, Active: !body.Inactive && !body.Draft, Voucher: body.Voucher,
 		TimeZone: body.TimeZone, Schedule: body.Schedule, Category: body.Category}
 }
 
-// campaignOfRow is the campaign that a row names. One that is still to be made is known by what its codes are.
+// campaignOfRow returns the row's campaign, or a placeholder if it does not exist yet.
 func (e *Bulk) campaignOfRow(p *catalog.Project, row *wire.VoucherImport) *catalog.Campaign {
 	if found, ok := e.core.Catalog.View().CampaignByRef(p.Ordinal, row.Campaign); ok {
 		return found

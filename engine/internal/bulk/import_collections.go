@@ -13,7 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// planCollections finds the collections that rows name and the project lacks, and says in the report what they will have.
+// planCollections returns the referenced collections that must be created, and notes them in the
+// report.
 func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.ProductCategory {
 	r := found.Report
 	if len(found.Collections) > wire.CollectionsNamedMax {
@@ -39,7 +40,7 @@ func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.Produ
 	return plan
 }
 
-// planSegments does the same for segments.
+// planSegments is planCollections for segments.
 func (e *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.SegmentCreate) {
 	for _, name := range found.Segments {
 		if _, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentSegment, name); !there {
@@ -51,10 +52,10 @@ func (e *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.Segm
 	return plan
 }
 
-// makeSets makes both, but for those that somebody has made meanwhile.
+// makeSets creates the planned collections and segments, tolerating concurrent creation.
 func (e *Bulk) makeSets(ctx context.Context, c *core.Call, i *fileImport) error {
 	quiet := *c
-	quiet.Key = "" // the caller's is for the import
+	quiet.Key = "" // the idempotency key belongs to the import
 	for n := range i.collections {
 		if _, err := e.offers.CreateProductCollection(ctx, quiet, &i.collections[n].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
 			return err

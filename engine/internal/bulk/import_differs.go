@@ -21,14 +21,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An import changes no code that is there. Who brings a later export has to hear where it says something else.
+// Imports never modify existing codes. They report where a row differs instead.
 
-// standing is the terms of a code, as far as two rows or a row and a code are compared. Of a row, what it does not state is zero.
+// standing holds the comparable terms of a row or code. Fields that a row omits are zero.
 type standing struct {
 	balance, from, until int64
-	limit, perCustomer   int64 // of uses; shard.Unlimited for none
+	limit, perCustomer   int64 // redemption limits, or shard.Unlimited
 	used                 wire.Opt[int64]
-	discount, schedule   string // as they are stored
+	discount, schedule   string // encoded
 	campaign             string
 	holder               holder
 	currency             uint16
@@ -36,16 +36,16 @@ type standing struct {
 	holderOnly           bool
 }
 
-// holder is a customer, or the name of one who is not known yet.
+// holder identifies a customer by ID or, if not yet created, by identifier hash.
 type holder struct {
 	id   coupon.ID
 	name coupon.Hash
 }
 
-// standingsMax bounds memory: a row is compared with the first ones of its file.
+// standingsMax bounds the number of initial rows retained for comparison.
 const standingsMax = 100_000
 
-// standingOfRow takes what it can of a row that is refused, too. spec is as far as it was compiled.
+// standingOfRow also accepts invalid rows, whose spec may be partially compiled.
 func standingOfRow(c *core.Call, row *wire.VoucherImport, spec *shard.Spec) standing {
 	r := &row.Redemption
 	s := standing{from: spec.From, until: spec.Until, limit: r.Quantity.Or(0), perCustomer: r.PerCustomer.Or(0), used: r.RedeemedQuantity,
@@ -53,7 +53,8 @@ func standingOfRow(c *core.Call, row *wire.VoucherImport, spec *shard.Spec) stan
 	if r.Quantity.Null {
 		s.limit = shard.Unlimited
 	}
-	if schedule, err := offers.CompileSchedule(c, &row.Schedule); err == nil { // else checkRowRule says why
+	// checkRowRule reports the error
+	if schedule, err := offers.CompileSchedule(c, &row.Schedule); err == nil {
 		s.schedule = string(schedule)
 	}
 	if (row.Gift != nil || row.LoyaltyCard != nil) && spec.Mask&shard.SpecGift != 0 {
@@ -64,7 +65,7 @@ func standingOfRow(c *core.Call, row *wire.VoucherImport, spec *shard.Spec) stan
 	return s
 }
 
-// standingOfCode has the terms that hold for a code, its own or not.
+// standingOfCode returns a code's effective terms.
 func (e *Bulk) standingOfCode(p *catalog.Project, code *shard.CodeView) standing {
 	v := e.core.Catalog.View()
 	own := func(field shard.SpecMask, value int64) int64 {
@@ -79,7 +80,7 @@ func (e *Bulk) standingOfCode(p *catalog.Project, code *shard.CodeView) standing
 		off: code.Disabled, card: code.IsGift, balance: code.Balance, currency: code.Currency}.in(v.Campaign(code.Campaign))
 }
 
-// in fills what a code does not say itself by its campaign, which may be nil.
+// in fills unset terms from the campaign, which may be nil.
 func (s standing) in(m *catalog.Campaign) standing {
 	if m == nil {
 		m = &catalog.Campaign{Voucher: catalog.VoucherSpec{Quantity: 1}}
@@ -94,7 +95,7 @@ func (s standing) in(m *catalog.Campaign) standing {
 	return s
 }
 
-// differences says in what a row is not as the code that stays. What the row leaves open is not compared.
+// differences compares the terms that a row specifies with those of the existing code.
 func (row standing) differences(stays standing, w words, id string) (all []wire.ImportDifference) {
 	compare := func(what string, stated bool, said, kept any) {
 		if stated && said != kept {
@@ -105,7 +106,7 @@ func (row standing) differences(stays standing, w words, id string) (all []wire.
 		compare(wire.DiffersBalance, true, row.money(), stays.money())
 	} else if row.card || row.discount != "" && (stays.card || stays.discount != "" && row.discount != stays.discount) {
 		said, kept := w.gives(row), w.gives(stays)
-		if !strings.Contains(said, ", ") { // the row says nothing of a cap or of products
+		if !strings.Contains(said, ", ") { // the row has no cap or products
 			kept, _, _ = strings.Cut(kept, ", ")
 		}
 		if said == kept && onOtherTerms(row.discount, stays.discount) {
@@ -130,10 +131,10 @@ func (row standing) differences(stays standing, w words, id string) (all []wire.
 	return all
 }
 
-// none stands for a term that a code does not have.
+// none is displayed for an absent term.
 const none = "∞"
 
-// another stands for what is not spelled out: a job keeps no names of people.
+// another returns a placeholder, because jobs must not store personal data.
 func another(has bool) string {
 	if has {
 		return "another"
@@ -141,21 +142,23 @@ func another(has bool) string {
 	return none
 }
 
-// onOtherTerms reports two discounts that words.gives calls alike, of which the first states what the second does not have.
+// onOtherTerms reports whether row differs from the existing discount in terms that words.gives
+// omits.
 func onOtherTerms(row, stays string) bool {
 	said, _, err := promo.DecodeDiscount([]byte(row))
 	kept, _, keptErr := promo.DecodeDiscount([]byte(stays))
 	if err != nil || keptErr != nil {
-		return true // they are not the same, and nobody can say more
+		return true // the encodings differ
 	}
-	alike := len(said.ApplicableTo) == len(kept.ApplicableTo) // else the effect follows from products of which the row says nothing
+	// otherwise the effect derives from products the row omits
+	alike := len(said.ApplicableTo) == len(kept.ApplicableTo)
 	return alike && said.Effect != kept.Effect || said.UnitOff != kept.UnitOff || said.UnitType != kept.UnitType ||
 		said.Buy.Quantity != 0 && said.Buy.Quantity != kept.Buy.Quantity ||
 		said.AggregatedQuantityLimit != 0 && said.AggregatedQuantityLimit != kept.AggregatedQuantityLimit ||
 		slices.ContainsFunc(said.ApplicableTo, func(one promo.Target) bool { return !mayHave(kept.ApplicableTo, one) })
 }
 
-// mayHave reports a target among others. One with an id and one with a source id may be the same.
+// mayHave reports whether the list may contain the target. An ID may match any source ID.
 func mayHave(all []promo.Target, one promo.Target) bool {
 	return slices.ContainsFunc(all, func(t promo.Target) bool {
 		if t.SourceID != "" && one.SourceID != "" {
@@ -165,7 +168,7 @@ func mayHave(all []promo.Target, one promo.Target) bool {
 	})
 }
 
-// otherConditions says so where a row asks something of an order that no rule of its code does.
+// otherConditions returns a difference if no rule of the code matches the row's conditions.
 func (e *Bulk) otherConditions(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport, code *shard.CodeView, id string) []wire.ImportDifference {
 	if row.Conditions.Empty() && len(row.ValidationRules) == 0 {
 		return nil
@@ -173,7 +176,7 @@ func (e *Bulk) otherConditions(ctx context.Context, c *core.Call, p *catalog.Pro
 	name, definition := e.ruleOfRow(ctx, c, p, row)
 	var names []string
 	for _, has := range e.offers.RulesOfCode(e.core.Catalog.View(), p, code) {
-		// What cannot be defined before its import, as a collection that it makes, is told by its name.
+		// Compare by name if the rule depends on objects that the import has yet to create.
 		if definition != nil && bytes.Equal(has.Definition, definition) || definition == nil && has.Name == name {
 			return nil
 		}
@@ -182,7 +185,8 @@ func (e *Bulk) otherConditions(ctx context.Context, c *core.Call, p *catalog.Pro
 	return []wire.ImportDifference{{What: wire.DiffersConditions, Row: name, Stays: cmp.Or(strings.Join(names, "; "), none), VoucherID: id}}
 }
 
-// ruleOfRow is the rule that a row names, or that its conditions ask for. One that cannot be defined has only its name.
+// ruleOfRow returns the row's referenced or implied rule. definition is nil if it cannot be
+// compiled.
 func (e *Bulk) ruleOfRow(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport) (name string, definition []byte) {
 	if row.Conditions.Empty() {
 		if rule, ok := e.core.Catalog.View().ValidationRuleByID(p.Ordinal, row.ValidationRules[0]); ok {
@@ -213,7 +217,7 @@ func (s standing) money() string {
 	return wire.Money(s.balance, coupon.Currency(s.currency).String())
 }
 
-// words writes days and discounts as the people of a project read them.
+// words formats dates and discounts for a project.
 type words struct {
 	zone     *time.Location
 	currency string
@@ -223,7 +227,7 @@ func (e *Bulk) wordsOf(p *catalog.Project, campaign *catalog.Campaign) words {
 	return words{e.offers.ZoneOf(p, cmp.Or(campaign, &catalog.Campaign{})), p.Currency}
 }
 
-// firstDay has the time, too, of a start within a day.
+// firstDay omits the time at midnight.
 func (w words) firstDay(from int64) string {
 	if from == shard.AlwaysFrom {
 		return none
@@ -231,7 +235,7 @@ func (w words) firstDay(from int64) string {
 	return strings.TrimSuffix(time.UnixMilli(from).In(w.zone).Format("2006-01-02 15:04"), " 00:00")
 }
 
-// lastDay has the time, too, of an end within a day. Many systems end a day with its last second.
+// lastDay omits the time for expiry in a day's last minute, since many systems use 23:59:59.
 func (w words) lastDay(until int64) string {
 	if until == shard.AlwaysUntil {
 		return none
@@ -266,7 +270,6 @@ func (w words) gives(s standing) string {
 	return "a free product"
 }
 
-// reach is what bounds a discount.
 func reach(d *promo.Discount, currency string) (text string) {
 	if most := cmp.Or(d.AggregatedAmountLimit, d.AmountLimit); most > 0 {
 		text = ", at most " + wire.Money(most, currency)
@@ -277,10 +280,10 @@ func reach(d *promo.Discount, currency string) (text string) {
 	return text
 }
 
-// importsComparedMax is how many imports of each kind are asked for their corrections.
+// importsComparedMax limits the finished jobs scanned per kind.
 const importsComparedMax = 1000
 
-// correctedBefore is jobs.Asked.Corrected. It reads the jobs when the first row differs.
+// correctedBefore implements jobs.Asked.Corrected, loading earlier jobs lazily.
 func (e *Bulk) correctedBefore(p *catalog.Project) func(row uint32) bool {
 	rows := sync.OnceValue(func() map[uint32]bool {
 		v, all := e.core.Catalog.View(), map[uint32]bool{}

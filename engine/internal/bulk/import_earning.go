@@ -10,9 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A loyalty program that comes with its cards brings its earning rules along.
-
-// copyEarningRules copies what requests for the earning rules of a program can say.
 func (e *Bulk) copyEarningRules(v catalog.View, program uint32) (all []offers.EarningCopy, err error) {
 	for _, d := range v.DocumentsOfCampaign(program) {
 		if d.Kind != catalog.DocumentEarningRule {
@@ -37,8 +34,8 @@ func (e *Bulk) copyEarningRules(v catalog.View, program uint32) (all []offers.Ea
 	return all, nil
 }
 
-// makeEarningRules gives the programs that an import has made the rules of the file. A retry, also after a
-// crash, finds those that are there by their key.
+// makeEarningRules adds the file's earning rules to newly created programs. It is idempotent, even
+// across crashes.
 func (e *Bulk) makeEarningRules(ctx context.Context, c *core.Call, i *fileImport, job uint32) error {
 	for _, made := range e.madeBy(job) {
 		for _, f := range i.Campaigns {

@@ -7,22 +7,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// importSaid is what makes the request of an import what it is, under the rule
-// coupon.ImportFingerprintVersion.
+// importSaid is the idempotency fingerprint input, versioned by coupon.ImportFingerprintVersion.
 type importSaid struct {
 	Campaign uint32
 	Format   string
 	Digest   catalog.Digest256
 	Size     int64
-	// Read is what the request says of the file. The same file read in another way is another import.
+	// Read is included because different hints make a different import.
 	Read wire.ImportHints `json:",omitzero"`
 }
 
 func (importSaid) FingerprintVersion() uint8 { return coupon.ImportFingerprintVersion }
 
-// saidByFile puts what the items of a JSON file say in the place of its bytes, so that a
-// client that writes the same fields in another order repeats its request. Without a key
-// nothing is compared.
+// saidByFile uses a content digest for JSON files with an idempotency key, so retries may reorder
+// fields.
 func (e *Bulk) saidByFile(c *core.Call, format ImportFormat, name string, bytes importSaid) (importSaid, error) {
 	if c.Key == "" || format != FormatJSON {
 		return bytes, nil

@@ -12,10 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An export says of each code what it has from its campaign. Where the same file names the campaign, such
-// a code has it from there again: it follows the campaign when that changes, and takes less memory.
+// Exports flatten inherited terms into each code. Imports that name the campaign restore
+// inheritance, so codes follow campaign changes and use less memory.
 
-// ofCampaign takes what a code has from its campaign out of what it says itself.
+// ofCampaign clears the overrides in sp that equal the campaign's values.
 func ofCampaign(campaign *catalog.Campaign, sp *shard.Spec) {
 	all := &campaign.Voucher
 	drop := func(bit shard.SpecMask, same bool) {
@@ -34,7 +34,7 @@ func ofCampaign(campaign *catalog.Campaign, sp *shard.Spec) {
 	drop(shard.SpecGift, err == nil && sp.Mask&shard.SpecOpening == 0 && sp.Gift == all.GiftAmount && sp.Currency == currency.Numeric())
 }
 
-// withoutRule returns a row without the validation rule that its campaign follows anyway.
+// withoutRule drops a rule that the campaign already has.
 func withoutRule(v catalog.View, campaign *catalog.Campaign, row *wire.VoucherImport) *wire.VoucherImport {
 	if campaign == nil || len(row.ValidationRules) != 1 {
 		return row
@@ -48,8 +48,7 @@ func withoutRule(v catalog.View, campaign *catalog.Campaign, row *wire.VoucherIm
 	return &own
 }
 
-// withoutSchedule returns a row without a schedule that is that of its campaign. Each other one is a
-// document of the catalog.
+// withoutSchedule drops a schedule equal to the campaign's, saving a catalog document.
 func withoutSchedule(c *core.Call, campaign *catalog.Campaign, row *wire.VoucherImport) *wire.VoucherImport {
 	if campaign == nil || len(campaign.Schedule) == 0 || row.Schedule.Empty() {
 		return row

@@ -11,15 +11,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// People know a product by its name, and orders by its id. A correction may have either.
+// Corrections may reference products by name or ID. Orders use IDs.
 
-// productsNamed is what came of the products in the corrections of an import.
 type productsNamed struct {
 	notes  []string
-	doubts map[string]string // by what stands in the correction
+	doubts map[string]string // keyed by the reference in the correction
 }
 
-// resolveProducts puts ids in the place of names. The job keeps these, so a product that is renamed meanwhile changes nothing.
+// resolveProducts replaces product names with IDs, so later renames do not affect the job.
 func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNamed {
 	out := &productsNamed{doubts: map[string]string{}}
 	index := sync.OnceValue(func() offers.ProductNames { return e.offers.ProductNames(c.Caller.Project) })
@@ -60,12 +59,12 @@ func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNam
 	return out
 }
 
-// looksLikeID is all that can be told in a project without products.
+// looksLikeID is a heuristic for projects without products.
 func looksLikeID(said string) bool {
 	return strings.ContainsAny(said, "0123456789") && !strings.Contains(said, " ")
 }
 
-// partedProducts cuts a text where people part products, unless the project has one that is called so as a whole.
+// partedProducts splits at commas and semicolons, unless the whole string names a product.
 func partedProducts(said string, known offers.ProductNames) (all []string) {
 	if known.Has(said) {
 		return []string{said}
@@ -78,7 +77,6 @@ func partedProducts(said string, known offers.ProductNames) (all []string) {
 	return all
 }
 
-// tell says it in the notes, and beside each row that has such a product.
 func (n *productsNamed) tell(r *wire.ImportReport) {
 	r.Notes = append(r.Notes, n.notes...)
 	for i := range r.Review {

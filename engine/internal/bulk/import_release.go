@@ -9,10 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 )
 
-// mayImport asks whether a file needs a second person.
+// mayImport checks whether the import requires approval.
 func (e *Bulk) mayImport(c *core.Call, i *fileImport) error {
 	if len(i.Report.Refused) > 0 {
-		return nil // nothing of it is imported
+		return nil
 	}
 	how, err := json.Marshal([]any{i.put.Digest, i.req.ImportHints, i.req.Create})
 	if err != nil {

@@ -12,10 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a file will take of the memory. Most files fit whatever their rows hold: their length says so. Others are read
-// once more, and each code is compiled and counted as the shard will count it.
+// Most files fit in memory by an upper bound derived from their size. Others get a second pass that
+// compiles each code and applies the shard's accounting.
 
-// roomForFile adds to the report of a file that its codes have no room.
+// roomForFile marks the file as rejected if its codes do not fit in memory.
 func (e *Bulk) roomForFile(ctx context.Context, c *core.Call, i *fileImport) error {
 	if len(i.Report.Refused) > 0 || e.roomFor(mostOf(i.Studied), i.Report.Codes, i.CommandBytes, len(i.Campaigns)) == "" {
 		return nil
@@ -30,23 +30,21 @@ func (e *Bulk) roomForFile(ctx context.Context, c *core.Call, i *fileImport) err
 	return nil
 }
 
-// mostOf is what the codes of a file take at most, whatever is there already.
 func mostOf(s *jobs.Studied) int64 {
-	const profileBytes = 128 // beside its texts: how they are called, and the encryption
+	const profileBytes = 128 // field names and encryption overhead
 	customer := shard.CustomerNeed(&shard.Customer{Profile: make([]byte, profileBytes), Names: make([]shard.Name, offers.NamesSaidMax)})
 	return shard.ChunksNeed(s.Report.Codes, s.CommandBytes, s.Customers) + s.Customers*customer
 }
 
-// weighing sums up what the codes of a file take.
 type weighing struct {
 	e    *Bulk
 	c    *core.Call
 	p    *catalog.Project
 	file *fileImport
 
-	campaigns map[string]*catalog.Campaign // that rows name, also those that the import will make
-	customers map[coupon.Hash]struct{}     // who are new, as far as they are remembered
-	codes     int64                        // that are sent
+	campaigns map[string]*catalog.Campaign // includes campaigns yet to be created
+	customers map[coupon.Hash]struct{}     // new customers, up to duplicatesMax
+	codes     int64
 	need      int64
 }
 
@@ -59,7 +57,7 @@ func (e *Bulk) weigh(c *core.Call, i *fileImport) *weighing {
 	return w
 }
 
-// add counts a row. One that will be refused takes nothing.
+// add counts a row, skipping invalid ones.
 func (w *weighing) add(row *wire.VoucherImport) {
 	e, c := w.e, w.c
 	code, err := offers.RulesOf(w.p).ParseNew(row.Code)
@@ -119,7 +117,7 @@ func (w *weighing) campaignOf(row *wire.VoucherImport) *catalog.Campaign {
 	return found
 }
 
-// addCustomer counts somebody whom nobody knows yet, once. Those of a very long file are counted again.
+// addCustomer counts a new customer once. Beyond duplicatesMax it may overcount.
 func (w *weighing) addCustomer(id string, person *wire.Person) {
 	who, err := w.e.offers.FindNamed(w.c, w.p, id, person)
 	if err != nil || who.ID != (coupon.ID{}) || who.Said == nil {

@@ -14,12 +14,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// checkRow refuses a row of an import for what its creation would refuse, and makes nothing. Also of a refused row it says what can be compared.
+// checkRow validates a row without side effects. It returns comparable terms even on error.
 func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) (standing, error) {
 	spec, err := e.offers.CompileSpec(c, p, campaign, row)
 	says := standingOfRow(c, row, &spec)
 	if row.Campaign != "" && campaign != nil {
-		says.campaign = campaign.Name // the row may have its id
+		says.campaign = campaign.Name // the row may use the ID
 	}
 	if err == nil {
 		_, err = offers.EarlierUses(c, campaign, row, &spec)
@@ -36,8 +36,7 @@ func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 	return says, e.checkRowRule(c, row)
 }
 
-// checkRowRule refuses a row for the validation rule that it names. An id leads to a rule on the
-// server that gave it, and nowhere else.
+// checkRowRule validates the row's rule reference. Rule IDs are local to a server.
 func (e *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
 	if len(row.ValidationRules) > 0 && !row.Conditions.Empty() {
 		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "cannot be combined with conditions in other columns: move them into the rule")
@@ -50,8 +49,8 @@ func (e *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
 	return err
 }
 
-// conditionsRule returns a row of an import with the validation rule that its conditions ask for.
-// Rows with the same conditions share a rule, and so does a later import.
+// conditionsRule returns row with a validation rule for its conditions. Equal conditions share a
+// rule, even across imports.
 func (j *jobRunner) conditionsRule(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport) (*wire.VoucherImport, error) {
 	if row.Conditions.Empty() {
 		return row, nil
@@ -69,14 +68,13 @@ func (j *jobRunner) conditionsRule(ctx context.Context, c *core.Call, p *catalog
 	return &own, nil
 }
 
-// ruleOf is the validation rule that says some conditions.
 func ruleOf(c *wire.Conditions, p *catalog.Project) (*wire.ValidationRuleCreate, error) {
 	rules, err := c.Rules()
 	return &wire.ValidationRuleCreate{Name: conditionWords(c, p), Rules: rules, ApplicableTo: c.ApplicableTo()}, err
 }
 
-// noteConditions says what the first codes of a dry run want of an order: it stands in the rule that
-// the import would make, and not in the code.
+// noteConditions notes the conditions of previewed codes, which are stored in a rule rather than in
+// the code.
 func (e *Bulk) noteConditions(c *core.Call, r *wire.ImportReport) {
 	p := offers.ProjectOf(c, e.core.Catalog.View())
 	for i := range r.First {
@@ -86,9 +84,8 @@ func (e *Bulk) noteConditions(c *core.Call, r *wire.ImportReport) {
 	}
 }
 
-// conditionWords names the rule for those who look for it in a list.
 func conditionWords(c *wire.Conditions, p *catalog.Project) string {
-	currency, _ := coupon.ParseCurrency(p.Currency) // none has no digits
+	currency, _ := coupon.ParseCurrency(p.Currency) // the zero currency has no decimals
 	var words []string
 	add := func(form string, value any) { words = append(words, fmt.Sprintf(form, value)) }
 	if v := c.MinimumAmount.Or(0); v > 0 {
@@ -118,7 +115,7 @@ func conditionWords(c *wire.Conditions, p *catalog.Project) string {
 	if c.FirstOrder {
 		words = append(words, "the customer's first")
 	}
-	const most = 200 // of the 255 bytes of a name
+	const most = 200 // names are limited to 255 bytes
 	name := "Order " + strings.Join(words, ", ")
 	if len(name) > most {
 		name = strings.ToValidUTF8(name[:most], "") + "…"

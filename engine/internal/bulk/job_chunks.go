@@ -23,9 +23,9 @@ func (j *jobRunner) IssueChunk(ctx context.Context, index int, q *shard.Import) 
 	return reply, err
 }
 
-// askForChunk asks again by itself until the chunk meets the fences and the shard knows
-// the campaign. Only the shard can say what became of a chunk that was sent before: so it
-// is asked also when the campaign was deleted, and its refusal is final.
+// askForChunk retries until the chunk passes the fences and the shard has the campaign. It proposes
+// even for a deleted campaign, since only the shard can resolve an earlier attempt; that rejection
+// is final.
 func (j *jobRunner) askForChunk(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Import) (reply shard.Reply, err error) {
 	e := j.e
 	for range offers.AttemptsMax {
@@ -67,7 +67,6 @@ func (j *jobRunner) SendChunk(ctx context.Context, index int, q *shard.Import, a
 	}
 }
 
-// sentChunk is told what became of a chunk.
 type sentChunk struct {
 	e      *Bulk
 	answer func(shard.Reply, error)

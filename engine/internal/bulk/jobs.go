@@ -22,15 +22,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// jobRunner is the engine as the jobs see it, and their runner.
+// jobRunner implements jobs.Host and owns the runner.
 type jobRunner struct {
 	e      *Bulk
 	Runner *jobs.Runner
 	copies *spoolCopies
-	rules  sync.Mutex // for who makes validation rules of conditions
+	rules  sync.Mutex // serializes rule creation
 
 	withdrawing sync.Mutex
-	withdrawn   map[uint32]bool // jobs that delete codes, all of which are out of use; guarded by withdrawing
+	withdrawn   map[uint32]bool // delete jobs with all codes withdrawn; guarded by withdrawing
 
 	starters
 }
@@ -54,15 +54,14 @@ func (e *Bulk) OpenJobs() error {
 	return nil
 }
 
-// WakeJobs says that there is a job.
+// WakeJobs notifies the runner of a new job.
 func (e *Bulk) WakeJobs() { e.Jobs.wake() }
 
 func (j *jobRunner) Close() { j.Runner.Close() }
 func (j *jobRunner) wake()  { j.Runner.Wake() }
 
-// work runs jobs until ctx ends.
 func (j *jobRunner) work(ctx context.Context) {
-	j.wake() // what was left
+	j.wake() // resume unfinished jobs
 	j.Runner.Work(ctx)
 }
 
@@ -129,7 +128,7 @@ func (j *jobRunner) Finish(ctx context.Context, f *catalog.JobFinish) error {
 	if err := j.endDeletion(ctx, f); err != nil {
 		return err
 	}
-	if err := j.e.offers.NoteIssued(ctx, f); err != nil { // the codes are there: the job has ended in any case
+	if err := j.e.offers.NoteIssued(ctx, f); err != nil { // the codes exist, so finish regardless
 		j.e.core.Log.Error("failed to record a job's card balances in the audit log", "job", f.Job, "error", err)
 	}
 	_, err := j.e.core.Change(ctx, catalog.Header{NotAfter: j.e.core.NotAfter()}, f)
@@ -145,7 +144,8 @@ func (j *jobRunner) Holder(ctx context.Context, project uint32, row *wire.Vouche
 // Spec satisfies jobs.Host.
 func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (shard.Spec, error) {
 	c, p := ownCall(project), j.Project(project)
-	if strings.ContainsFunc(row.Code, func(c rune) bool { return c == '_' || c >= utf8.RuneSelf }) { // as each id does
+	// cheap prefilter for IDs
+	if strings.ContainsFunc(row.Code, func(c rune) bool { return c == '_' || c >= utf8.RuneSelf }) {
 		if code, err := offers.RulesOf(p).Parse(row.Code); err == nil && j.e.offers.IsID(code.Folded) {
 			return shard.Spec{}, offers.TakenByID(&c)
 		}
@@ -172,7 +172,7 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	if campaign != nil && row.Campaign == campaign.Name {
 		ofCampaign(campaign, &spec)
 	}
-	if !row.Conditions.Empty() && j.e.exists(p, row.Code) { // it is about to be refused, and leaves no rule behind
+	if !row.Conditions.Empty() && j.e.exists(p, row.Code) { // avoid an orphaned rule for a duplicate
 		return spec, nil
 	}
 	if row, err = j.conditionsRule(ctx, &c, p, withoutSchedule(&c, campaign, row)); err != nil {
@@ -180,7 +180,7 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	}
 	row = withoutRule(j.e.core.Catalog.View(), campaign, row)
 	if len(row.ValidationRules) == 0 && row.Schedule.Empty() {
-		return spec, nil // as nearly all
+		return spec, nil // common case
 	}
 	code, err := offers.RulesOf(p).Parse(row.Code)
 	if err != nil {
@@ -217,7 +217,7 @@ func spoolError(c *core.Call, err error, format ImportFormat, limit int64) *wire
 	return core.AsWire(c, err)
 }
 
-// Generate makes codes of a campaign by the campaign's pattern, or the request's.
+// Generate starts a job that generates codes from the request's or campaign's pattern.
 func (e *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count int64, req *wire.GenerateRequest) (*wire.Accepted, error) {
 	found, err := e.offers.CampaignForJob(ctx, &c, campaign, wire.AsyncGenerate)
 	if err != nil {
@@ -257,8 +257,7 @@ func (e *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	return out, nil
 }
 
-// Generation compiles a job that makes codes; refused up front when the pattern
-// has no room for so many beside those that are there.
+// Generation builds a generation job. It fails if the pattern cannot supply count more codes.
 func (e *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, count int64, req *wire.GenerateRequest) (*catalog.NewJob, error) {
 	if req.Redemption.IsUsed() {
 		return nil, core.Field(c, wire.KeyNotSupported, "redemption.redeemed_quantity", offers.UsedIsOfCodes)
@@ -289,8 +288,8 @@ func (e *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Ca
 	return &catalog.NewJob{Kind: wire.AsyncGenerate, Params: params, Total: count}, nil
 }
 
-// putJob puts a job into the catalog. refusal, if not nil, is what a check found
-// against it: it stands unless the job was put before.
+// putJob stores a job in the catalog. A validation error passed in is returned instead, unless the
+// request is a replay.
 func (e *Bulk) putJob(ctx context.Context, c *core.Call, refusal error, req any, campaign *catalog.Campaign, body *catalog.PutJob) (catalog.Reply, error) {
 	if refusal != nil {
 		return e.core.InsteadOf(ctx, refusal, c, core.OpJob, req, body)
@@ -304,13 +303,13 @@ func (e *Bulk) putJob(ctx context.Context, c *core.Call, refusal error, req any,
 		e.offers.Above.JobBegun(ctx, c, reply.ID)
 	}
 	if campaign != nil && core.IsKey(err, wire.KeyResourceNotFound) {
-		return reply, core.Missing(c, "campaign", campaign.ID) // deleted since it was found
+		return reply, core.Missing(c, "campaign", campaign.ID) // deleted concurrently
 	}
 	return reply, err
 }
 
-// discardUnused removes the spooled file after putJob, unless a new job has it or may have it: of an unknown outcome the next
-// start knows more.
+// discardUnused removes the upload unless putJob created a job for it. Unknown outcomes are
+// resolved at the next startup.
 func (e *Bulk) discardUnused(spool string, reply *catalog.Reply, err error) {
 	var failed *wire.Error
 	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {

@@ -26,7 +26,6 @@ func (e *Bulk) AsyncAction(ctx context.Context, c core.Call, id string) (*wire.A
 	return e.renderJob(job), nil
 }
 
-// isUndoable reports that a job's work can be taken back.
 func (e *Bulk) isUndoable(job *catalog.Job) bool {
 	if !job.Status.Finished() || job.Created == 0 {
 		return false
@@ -44,7 +43,7 @@ func (e *Bulk) isUndoable(job *catalog.Job) bool {
 	return false
 }
 
-// undoneAt is when the codes that a job made were taken back; 0 for never.
+// undoneAt returns when the job was undone, or 0.
 func (e *Bulk) undoneAt(job *catalog.Job) (at int64) {
 	for _, undo := range e.core.Catalog.View().FinishedJobs(wire.AsyncVouchersUndo, importsComparedMax) {
 		if undo.Project != job.Project || undo.Ordinal < job.Ordinal || undo.Status != catalog.JobDone {
@@ -69,7 +68,6 @@ func (e *Bulk) AsyncActions(ctx context.Context, c core.Call, page offers.Page) 
 		Show: func(o *catalog.Job) wire.AsyncAction { return *e.renderJob(o) }})
 }
 
-// renderJob renders an async action with what the shards have applied so far.
 func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	out := &wire.AsyncAction{ID: j.ID, Type: j.Kind, Status: string(j.Status), OperationStatus: wire.OperationUnknown,
 		CreatedAt: wire.Time(j.EnqueuedAt), UpdatedAt: wire.Time(j.UpdatedAt), CancelledAt: wire.Time(j.Cancelled), Object: "async_action"}
@@ -116,7 +114,7 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	return out
 }
 
-// campaignOfJob names the one campaign that a job is about: the one that it was sent to, or that came with it.
+// campaignOfJob returns the name of the job's target campaign or its only new campaign.
 func (e *Bulk) campaignOfJob(j *catalog.Job) string {
 	ordinal := j.Campaign
 	if ordinal == 0 && len(j.Made) == 1 {
@@ -128,7 +126,7 @@ func (e *Bulk) campaignOfJob(j *catalog.Job) string {
 	return ""
 }
 
-// jobCounts sums what the shards applied of a job that is under way.
+// jobCounts sums a running job's progress across shards.
 func (e *Bulk) jobCounts(j *catalog.Job) (created, failed int64) {
 	for _, g := range e.core.Shards {
 		if info, ok := g.State.Job(uint64(j.Ordinal)); ok {

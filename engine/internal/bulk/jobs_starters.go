@@ -8,21 +8,20 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 )
 
-// starters remember who began the jobs that run.
+// starters caches the initiator of each active job.
 type starters struct {
 	mu sync.Mutex
-	of map[uint32]uint32 // guarded by mu: by the ordinal of the job
+	of map[uint32]uint32 // guarded by mu; keyed by job ordinal
 }
 
-// ownCall is for what a job does on its own account.
 func ownCall(project uint32) core.Call {
 	c := core.OwnCall(project)
 	core.Proof(&c.Caller).Space = core.SpaceLeft
 	return c
 }
 
-// callOf is for what a job does: it is the work of who began it. What a cancelled job has on its way comes to
-// an end on a full disk, too: only then is there room for what waits.
+// callOf returns a call attributed to the job's initiator. A canceled job may finish in-flight
+// writes on a full disk, because that frees space.
 func (j *jobRunner) callOf(project, job uint32) core.Call {
 	c := ownCall(project)
 	if its := j.Job(job); its != nil && its.Cancelled != 0 {

@@ -23,15 +23,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// One request changes all codes that match. They are looked up once, into the file of a job by rows, so
-// that the job touches those and no others, whatever matches later. A row also has what the code was
-// before: one that somebody has changed meanwhile is left alone, and the way back is the same file with
-// the two exchanged.
+// A bulk change resolves its filter once, into the job's file, so later matches are unaffected.
+// Rows record old and new values: concurrently modified codes are skipped, and undo swaps the two
+// columns.
 
-// matchingMax bounds the codes of one request: their list is written while the caller waits, a quarter of a minute on a machine that does little else.
+// matchingMax limits the codes per request. Listing them is synchronous and takes about 15 seconds
+// on an idle machine.
 const matchingMax = 1_000_000
 
-// matchingRow is a line of such a file. Set and Was are wire.CodeFields.
+// matchingRow is a row of a bulk change. Set and Was are encoded wire.CodeFields.
 type matchingRow struct {
 	ID   string `json:"id"`
 	Code string `json:"code"`
@@ -44,7 +44,7 @@ var (
 	matchingCells  = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}, "set": {Member: "set"}, "was": {Member: "was"}}
 )
 
-// PreviewMatching says how many codes a change of all that match would touch.
+// PreviewMatching counts the codes that a bulk change would affect.
 func (e *Bulk) PreviewMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.MatchingPreview, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (e *Bulk) PreviewMatching(ctx context.Context, c core.Call, req *wire.Match
 	return m.writeTo(ctx, io.Discard)
 }
 
-// ChangeMatching changes or deletes all codes that match, by a job.
+// ChangeMatching starts a job that updates or deletes all matching codes.
 func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.Accepted, error) {
 	if err := errors.Join(e.offers.MayEdit(ctx, &c), e.core.MayChange(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
@@ -90,7 +90,7 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 	if err != nil {
 		return nil, err
 	}
-	defer e.Jobs.wake() // after it: the deletions would hold up the disk
+	defer e.Jobs.wake() // deferred: deletions would compete for the disk
 	if m.note(ctx, accepted.AsyncActionID); req.Delete {
 		err = e.withdrawBefore(ctx, &c, accepted.AsyncActionID)
 	}
@@ -100,8 +100,8 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 	return accepted, nil
 }
 
-// putRows has a job go through rows that write makes, once it is woken. What write refuses stands, unless the same
-// request was carried out before. write adds each code to many.
+// putRows creates a job from write's rows; the caller must wake the runner. An error from write
+// rejects the request unless it is a replay. write must add each code to many.
 func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any, many *offers.ManyCodes, write func(io.Writer) (int64, error)) (*wire.Accepted, error) {
 	list, into := io.Pipe()
 	written := make(chan struct{})
@@ -113,7 +113,7 @@ func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any,
 		into.Close() // never an error
 	}()
 	name, digest, _, err := e.Jobs.Runner.Spool(ctx, list, coupon.UploadBytesMax)
-	_ = list.Close() // never an error; it ends the writer where the spool stopped early
+	_ = list.Close() // cannot fail; unblocks the writer
 	<-written
 	if err != nil {
 		return nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
@@ -123,7 +123,8 @@ func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any,
 	if kind == wire.AsyncVouchersMatchingDelete {
 		if err := e.core.VersionFor(ctx, shard.WithdrawVersion); err == nil {
 			how.Listed = true
-		} else if !errors.Is(err, core.ErrOlderNodes) { // else the codes go one by one, as they did
+		} else if !errors.Is(err, core.ErrOlderNodes) {
+			// older nodes delete without withdrawing first
 			return nil, core.Replication(c, err)
 		}
 	}
@@ -141,7 +142,6 @@ func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any,
 	return &wire.Accepted{AsyncActionID: reply.ID}, nil
 }
 
-// matching looks up the codes of a request.
 type matching struct {
 	e     *Bulk
 	c     *core.Call
@@ -150,8 +150,8 @@ type matching struct {
 	set   wire.CodeFields
 	query offers.VoucherQuery
 	many  offers.ManyCodes
-	count int64            // of the codes that change
-	owed  map[string]int64 // what is on them, by currency
+	count int64            // changed codes
+	owed  map[string]int64 // their balances by currency
 }
 
 func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, error) {
@@ -180,7 +180,7 @@ func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 		}
 		m.query.AddFilter(string(text))
 	}
-	if at, _, ok := strings.Cut(req.Selection, "."); ok { // what was made since the preview is not meant
+	if at, _, ok := strings.Cut(req.Selection, "."); ok { // exclude codes created after the preview
 		before, err := strconv.ParseInt(at, 10, 64)
 		if err != nil || before <= 0 {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "selection", "does not match a preview")
@@ -190,7 +190,7 @@ func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 	return m, nil
 }
 
-// writeTo writes a row for each code that matches and is not yet as it is to be.
+// writeTo writes a row for each matching code that needs changing.
 func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPreview, error) {
 	if err := m.e.offers.AwaitViews(ctx); err != nil {
 		return nil, offers.ViewError(m.c, err)
@@ -256,11 +256,11 @@ func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Ha
 		found.WithBalance++
 		m.owed[coupon.Currency(l.View.Currency).String()] += l.View.Balance
 	}
-	_, _ = io.WriteString(sum, v.ID+"\n") // a hash takes everything
+	_, _ = io.WriteString(sum, v.ID+"\n") // hash writes cannot fail
 	return out.Write([]string{row.ID, row.Code, row.Set, row.Was})
 }
 
-// fieldsLike are the fields of a code that others have, as its own: null is what its campaign says.
+// fieldsLike returns v's values for the fields set in others. Null means inherited.
 func fieldsLike(others *wire.CodeFields, v *shard.CodeView) (f wire.CodeFields) {
 	or := func(n, none int64) wire.Opt[int64] {
 		if n == none {
@@ -292,7 +292,6 @@ func fieldsLike(others *wire.CodeFields, v *shard.CodeView) (f wire.CodeFields) 
 	return f
 }
 
-// matchingChange carries out a row of such a job.
 func (e *Bulk) matchingChange(c *core.Call, text []byte) (r readRow, err error) {
 	var row matchingRow
 	var set, was wire.CodeFields
@@ -320,7 +319,7 @@ func (e *Bulk) matchingChange(c *core.Call, text []byte) (r readRow, err error) 
 	}}, nil
 }
 
-// matchingDeletion deletes the code of a row. One that is gone is no error.
+// matchingDeletion deletes a row's code, ignoring missing codes.
 func (e *Bulk) matchingDeletion(c *core.Call, text []byte) (r readRow, err error) {
 	var row matchingRow
 	if err := wire.Decode(text, &row); err != nil {
@@ -331,7 +330,7 @@ func (e *Bulk) matchingDeletion(c *core.Call, text []byte) (r readRow, err error
 		if err := e.withdraw(ctx, &c, row.ID); !core.IsKey(err, wire.KeyVoucherInUse) {
 			return err
 		}
-		if e.isFullForMany() { // of a code that was used more is remembered, and for good
+		if e.isFullForMany() { // deleting a used code retains more state, permanently
 			return core.Fail(&c, wire.KeyCapacity, withdrawnUntilRoom)
 		}
 		if err := e.offers.DeleteVoucher(ctx, c, row.ID); !core.IsKey(err, wire.KeyNotFound) {
@@ -341,7 +340,7 @@ func (e *Bulk) matchingDeletion(c *core.Call, text []byte) (r readRow, err error
 	}}, nil
 }
 
-// undoMatching puts back what such a job has changed. Codes that somebody has changed since stay.
+// undoMatching reverts a bulk update, skipping codes modified since.
 func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job) (*wire.Accepted, error) {
 	if !e.isUndoable(job) {
 		return nil, core.Fail(c, wire.KeyNotSupported, fmt.Sprintf("Only the last %d bulk changes can be undone", jobs.UndoableMax))
@@ -379,7 +378,7 @@ func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 	})
 }
 
-// note writes down what a job makes of many codes, as it was asked for. A deletion has what was on the cards.
+// note writes the audit log entry, including card balances for deletions.
 func (m *matching) note(ctx context.Context, job string) {
 	e, c := m.e, m.c
 	event, changes := "vouchers.updated", []catalog.Change{{Field: "codes", After: offers.JsonNumber(m.count)}}

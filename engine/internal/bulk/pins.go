@@ -17,10 +17,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The PINs that a job has drawn go to a printer. No file has them meanwhile: each is computed again from the job and the
-// salt of its card (coupon.Secret.DrawnPIN). So every node can tell them, and a download that broke off can be repeated.
+// Generated PINs are never written to a file. They are derived from the job and the card's salt
+// (coupon.Secret.DrawnPIN), so downloads are repeatable on any node.
 
-// pinsKept is for how long after the end of a job its PINs are told: as long as a retry gets its first answer.
+// pinsKept is how long PINs are available after a job finishes. It equals the idempotency window.
 const pinsKept = coupon.KeyMemoryMillis * time.Millisecond
 
 // DrawPIN satisfies jobs.Host.
@@ -32,7 +32,7 @@ func (e *Bulk) drawnBy(job *catalog.Job) coupon.Hash {
 	return e.core.KeyHash(job.Project, core.OpJob, job.ID)
 }
 
-// pinsUntil is up to when the PINs of a job are told; 0 for one that has drawn none, or has not ended.
+// pinsUntil returns the download deadline, or 0 if the job is running or generated no PINs.
 func pinsUntil(job *catalog.Job) int64 {
 	var p jobs.GenerateParams
 	if job.Kind != wire.AsyncGenerate || job.FinishedAt == 0 || json.Unmarshal(job.Params, &p) != nil || !p.Voucher.DrawPIN {
@@ -41,12 +41,11 @@ func pinsUntil(job *catalog.Job) int64 {
 	return job.FinishedAt + pinsKept.Milliseconds()
 }
 
-// drawsNoPIN refuses to draw the PIN of a row: no answer would have it.
+// drawsNoPIN rejects draw_pin in a row, since no response could return the PIN.
 func drawsNoPIN(c *core.Call) error {
 	return core.Field(c, wire.KeyNotSupported, "draw_pin", "is only for generated codes and single codes. In an import, provide each PIN as pin")
 }
 
-// checkRowPIN returns when the PIN of a row can be written.
 func (e *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherImport) error {
 	if row.DrawPIN {
 		return drawsNoPIN(c)
@@ -54,8 +53,7 @@ func (e *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherI
 	return e.offers.MayWritePIN(ctx, c, row.PIN != "")
 }
 
-// PINsCSV streams the codes that a job has generated, each with the PIN that it has drawn. Cards that were deleted or have
-// got another PIN since are left out.
+// PINsCSV streams a job's generated codes and PINs, omitting deleted cards and changed PINs.
 func (e *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
 	p, job, err := e.jobWithPINs(ctx, &c, id)
 	if err != nil {
@@ -77,7 +75,7 @@ func (e *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer)
 	})
 }
 
-// MayReadPINs says why PINsCSV would refuse, for who cannot tell that once a download has begun.
+// MayReadPINs runs the checks of PINsCSV, so callers can fail before starting a download.
 func (e *Bulk) MayReadPINs(ctx context.Context, c core.Call, id string) error {
 	_, _, err := e.jobWithPINs(ctx, &c, id)
 	return err

@@ -18,65 +18,66 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A restored directory lacks what was redeemed, refunded and put on cards after its moment. The shop knows of it, and its
-// lists bring it back before anybody can use those codes again.
+// A restored directory lacks redemptions, refunds and top-ups after the restore point.
+// Reconciliation replays them from the shop's records before the codes can be reused.
 
-// KnownRedemption is a redemption that somebody else has written down. Code is required, and one of
-// Key, ID and Order, by which it is found.
+// KnownRedemption is an externally recorded redemption. Code and one of Key, ID and Order are
+// required.
 type KnownRedemption struct {
-	Key      string // its idempotency key
-	ID       string // as Scrip gave it: it goes on to name the redemption. Another one only tells it from others of its order
+	Key      string // idempotency key
+	ID       string // a Scrip ID stays valid; other IDs only distinguish redemptions of one order
 	Code     string
-	Order    string // the shop's number of the order
-	Customer string // the shop's id of the customer, or Scrip's
-	// OrderAmount and Credits, what was taken from a gift card, are in minor units; 0 if unknown.
+	Order    string // the shop's order number
+	Customer string // source ID or Scrip ID
+	// OrderAmount and Credits (the gift card charge) are in minor units, or 0 if unknown.
 	OrderAmount, Credits int64
 
-	// FreeOrder and PaidNothing say that OrderAmount and Credits are 0, and not unknown.
+	// FreeOrder and PaidNothing mark OrderAmount and Credits as zero rather than unknown.
 	FreeOrder, PaidNothing bool
-	// Currency is that of the order. Empty is the card's, and for a discount the project's.
+	// Currency is the order currency. It defaults to the card's, or the project's for a discount.
 	Currency string
-	// Stack is the id of the redemption that stood for this one and others; empty for none.
+	// Stack is the ID of the parent redemption, if any.
 	Stack string
-	// GivenBack is how much of Credits was given back since, and RolledBack says that all of the redemption was.
+	// GivenBack is the refunded part of Credits. RolledBack marks a full rollback.
 	GivenBack  int64
 	RolledBack bool
-	// BackOnly says that it is known what was given back, and not what was redeemed: a redemption that is not there stays away.
+	// BackOnly marks a refund-only record, which never recreates a missing redemption.
 	BackOnly bool
-	// BackInAll is the sum of all refunds of the redemption that the caller knows of; 0 if he does not say.
+	// BackInAll is the total of the redemption's known refunds, or 0 if unspecified.
 	BackInAll int64
-	// BackLater says that a call with BackOnly follows for what was given back.
+	// BackLater indicates that a BackOnly call will follow.
 	BackLater bool
-	// Project is the name or id of the code's project; empty for the project default.
+	// Project is a project name or ID. Empty selects the default project.
 	Project string
 }
 
-// ErrPaidNothing: a card that paid nothing has no redemption. Not done, and nothing is missing.
+// ErrPaidNothing means that the card paid nothing, so there is no redemption to restore.
 var ErrPaidNothing = errors.New("the card paid nothing")
 
-// ErrNoCode: the restored state does not have the code. Not done. It may have been issued after the moment.
+// ErrNoCode means that the code is missing, possibly because it was issued after the restore point.
+// Nothing was applied.
 var ErrNoCode = errors.New("there is no such code")
 
-// KnownCredits are money or points that were put on a card or taken off it, but by a redemption. Code and Amount are
-// required, and one of ID, Source and Key.
+// KnownCredits is a balance change other than a redemption. Code, Amount and one of ID, Source and
+// Key are required.
 type KnownCredits struct {
-	ID       string // of the entry in the card's ledger
-	Source   string // the caller's own id of the change
-	Key      string // its idempotency key, if it had no such id
+	ID       string // ledger entry ID
+	Source   string // the caller's source ID
+	Key      string // idempotency key, if there is no source ID
 	Code     string
-	Amount   int64  // in minor units or points; negative for what was taken off
-	Currency string // of the amount; empty for the card's
+	Amount   int64  // minor units or points; negative for a debit
+	Currency string // defaults to the card's
 	Reason   string
 	Project  string // as in KnownRedemption
-	// Oldest is when it happened, if the list has no older entry of the card's ledger; else 0.
+	// Oldest is the entry's time if it is the card's oldest in the file, and 0 otherwise.
 	Oldest wire.Time
 }
 
-// listedRows are the redemptions that are there, each with the row of the list that it stands for, if that has an id: a card
-// may have paid several times for an order.
+// listedRows maps redemptions to the identified rows they matched, since a card may pay several
+// times per order.
 type listedRows struct {
 	mu sync.Mutex
-	of map[string]string // guarded by mu; by the id of the record
+	of map[string]string // guarded by mu; keyed by record ID
 }
 
 func (l *listedRows) take(record, row string) {
@@ -91,7 +92,7 @@ func (l *listedRows) take(record, row string) {
 	l.of[record] = row
 }
 
-// isFree reports a redemption that stands for no other row.
+// isFree reports whether no other row has claimed record.
 func (l *listedRows) isFree(record, row string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -99,8 +100,8 @@ func (l *listedRows) isFree(record, row string) bool {
 	return !taken || by == row
 }
 
-// Reconcile reports whether a redemption is there, with all that was given back of it. If it is not, apply makes it so, under
-// keys that do it once, and without apply an error says why that would fail. The directory was opened with Config.Reconcile.
+// Reconcile reports whether a redemption and its refunds already exist. If not, it idempotently
+// restores them, or only validates if apply is false. It requires Config.Reconcile.
 func (e *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (there bool, err error) {
 	c, err := e.reconciling(ctx, k.Project, k.OrderAmount, k.ID, k.Stack)
 	if err != nil {
@@ -120,7 +121,7 @@ func (e *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (t
 	case found != nil:
 		return e.giveBackKnown(ctx, c, k, found, apply)
 	case k.RolledBack && (k.BackOnly || k.Key == ""):
-		return true, nil // neither was the code used, nor has it to be given back. A key must not redeem any more
+		return true, nil // no net effect; keyed rows are replayed to consume the key
 	case k.BackOnly:
 		return false, fmt.Errorf("%d were refunded from an %w: add the redemption to the file", k.GivenBack, messages.ErrUnknownRedemption)
 	}
@@ -148,10 +149,9 @@ func (e *Bulk) listedVoucher(ctx context.Context, c core.Call, code string) (*wi
 	return v, err
 }
 
-// isCard reports a code from which money or points are taken.
 func isCard(v *wire.Voucher) bool { return v.Gift != nil || v.LoyaltyCard != nil }
 
-// reconciling is the call for what is brought back. Its ids go on to name it.
+// reconciling returns a call under which the original IDs remain valid.
 func (e *Bulk) reconciling(ctx context.Context, project string, orderAmount int64, ids ...string) (core.Call, error) {
 	c := e.offers.Default()
 	if project != "" {
@@ -163,20 +163,20 @@ func (e *Bulk) reconciling(ctx context.Context, project string, orderAmount int6
 	}
 	listed := &core.Listed{OrderAmount: orderAmount}
 	for i, id := range ids {
-		listed.Former[i], _ = e.offers.UseID(id) // others are the shop's own, and nobody asks this server for them
+		listed.Former[i], _ = e.offers.UseID(id) // non-Scrip IDs are never looked up here
 	}
 	core.Proof(&c.Caller).Listed = listed
 	return c, e.core.VersionFor(ctx, offers.FormerSince)
 }
 
-// findKnown looks for a redemption of the code by its id, and by its order. nil is none.
+// findKnown finds a redemption by ID or order, or returns nil.
 func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, code string) (*offers.KnownUse, error) {
-	var other error // why one that stands for no row is not this one
+	var other error // why an unclaimed redemption did not match
 	row := k.row(code)
 	found, err := e.offers.KnownUse(ctx, c, code, k.ID, k.Order, func(u *offers.KnownUse) bool {
 		switch {
 		case k.BackOnly && k.ID == "":
-			return true // whichever it is
+			return true
 		case k.ID != "" && !e.listed.isFree(u.Now, row):
 			return false
 		case k.differs(u):
@@ -201,8 +201,8 @@ func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, c
 	return found, nil
 }
 
-// isAnother refuses a redemption whose order has one of the same code that stands, and that no row has named. If the order was
-// changed since the moment, the two are one payment.
+// isAnother fails if the order has an active, unclaimed redemption of the code. If the order
+// changed after the restore point, both are the same payment.
 func (e *Bulk) isAnother(ctx context.Context, c core.Call, k *KnownRedemption, code string) error {
 	if k.ID == "" || k.Order == "" {
 		return nil
@@ -216,7 +216,7 @@ func (e *Bulk) isAnother(ctx context.Context, c core.Call, k *KnownRedemption, c
 	return fmt.Errorf("the order %s already has the redemption %s of this code: list that one first, and its full refund if the order has changed since", k.Order, unlisted.ID)
 }
 
-// row tells a row from others of the same order. Without an id it may be any of them.
+// row returns a key that distinguishes rows of one order, or "" without an ID.
 func (k *KnownRedemption) row(code string) string {
 	if k.ID == "" {
 		return ""
@@ -224,12 +224,11 @@ func (k *KnownRedemption) row(code string) string {
 	return reconcileKey("row", code, k.ID)
 }
 
-// differs reports a redemption that took another amount from the card.
 func (k *KnownRedemption) differs(u *offers.KnownUse) bool {
 	return k.Credits != 0 && u.Amount.Or(k.Credits) != k.Credits
 }
 
-// redeemAgain redeems as the shop did, or tries whether that would work.
+// redeemAgain does a dry run unless apply is set.
 func (e *Bulk) redeemAgain(ctx context.Context, c core.Call, k *KnownRedemption, v *wire.Voucher, apply bool) (there bool, err error) {
 	req, err := k.request(v, !apply)
 	if err != nil {
@@ -254,7 +253,7 @@ func reconcileKey(parts ...string) string {
 	return "reconcile-" + hex.EncodeToString(sum[:16])
 }
 
-// giveBackKnown gives back what is missing of it, and reports whether nothing is.
+// giveBackKnown applies any missing refund and reports whether none was missing.
 func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemption, r *offers.KnownUse, apply bool) (there bool, err error) {
 	req := new(wire.RollbackRequest)
 	missing := k.GivenBack - r.RolledBackAmount.Or(0)
@@ -272,14 +271,14 @@ func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemptio
 	case !k.RolledBack:
 		req.Amount = wire.Some(missing)
 	}
-	if c.Key = k.Key; c.Key == "" || !k.BackOnly { // else it is that of the refund, which the shop may send again
+	if c.Key = k.Key; c.Key == "" || !k.BackOnly { // otherwise keep the refund's key, which the shop may retry
 		c.Key = reconcileKey("back", r.Now, fmt.Sprint(k.RolledBack, k.GivenBack))
 	}
 	_, err = e.offers.Rollback(ctx, c, r.Now, req)
 	return false, err
 }
 
-// ReconcileCredits is Reconcile for a change of what a card holds.
+// ReconcileCredits is Reconcile for a balance change.
 func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (there bool, err error) {
 	c, err := e.reconciling(ctx, k.Project, 0, k.ID)
 	if err != nil {
@@ -312,12 +311,12 @@ func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 	return false, err
 }
 
-// isFirstAmount is for a card that was issued again after the restore. Its ledger of before began with what it was sold with,
-// and that is on it.
+// isFirstAmount reports whether amount is the opening balance of a card reissued after the restore,
+// and so already applied.
 func (e *Bulk) isFirstAmount(ctx context.Context, c core.Call, card string, amount int64) (bool, error) {
 	first := int64(0)
 	for page, more := (offers.Page{Limit: coupon.ListLimitMax}), true; more; {
-		ledger, err := e.offers.Transactions(ctx, c, card, page) // the newest first
+		ledger, err := e.offers.Transactions(ctx, c, card, page) // newest first
 		if err != nil {
 			return false, err
 		}
@@ -332,7 +331,6 @@ func (e *Bulk) isFirstAmount(ctx context.Context, c core.Call, card string, amou
 	return first == amount, nil
 }
 
-// request is what the shop would send.
 func (k *KnownRedemption) request(v *wire.Voucher, dry bool) (*wire.RedeemRequest, error) {
 	code := map[string]any{"object": "voucher", "id": v.Code}
 	if v.Gift != nil && k.Credits > 0 {
@@ -346,7 +344,8 @@ func (k *KnownRedemption) request(v *wire.Voucher, dry bool) (*wire.RedeemReques
 	if k.Order != "" {
 		order["source_id"] = k.Order
 	}
-	if amount := max(k.OrderAmount, k.Credits); amount > 0 || k.FreeOrder { // a card paid for no more than the order
+	// the order is at least what the card paid
+	if amount := max(k.OrderAmount, k.Credits); amount > 0 || k.FreeOrder {
 		order["amount"] = amount
 	}
 	if currency := k.Currency; currency != "" {

@@ -12,12 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// rejectsHeader are the columns of a list of rejects.
 var rejectsHeader = []string{"row", "code", "reason", "details"}
 
-// RejectsCSV streams every row that a job did not carry out, with its reason, an
-// error key: the whole list, where the job's own answer shows the first hundred. It
-// is kept for the newest jobs. Of a job that failed as a whole, row 0 says why.
+// RejectsCSV streams all rejected rows with their error keys; the job itself lists only the first
+// 100. Lists are retained for recent jobs. Row 0 holds a job-level error.
 func (e *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return err
@@ -39,7 +37,7 @@ func (e *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 	}
 	if job.Error != "" {
 		reason, details, _ := strings.Cut(job.Error, ": ")
-		_ = out.Write([]string{"0", "", reason, details}) // as below
+		_ = out.Write([]string{"0", "", reason, details}) // checked after Flush
 	}
 	err := e.Jobs.Runner.Rejects(job.Ordinal, func(r jobs.Reject) bool {
 		if ctx.Err() != nil {

@@ -18,10 +18,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Many codes at once leave a share of the memory to redemptions. A job that would not fit is refused before its
-// first code; the shards refuse what comes all the same (shard/room.go).
+// Bulk operations leave a memory reserve for redemptions. Jobs that would not fit are rejected up
+// front; shards also enforce the limit.
 
-// roomForMany is how many bytes codes may take that are made at once, beside what running jobs will still make.
+// roomForMany returns the bytes available for new codes, net of running jobs.
 func (e *Bulk) roomForMany() int64 {
 	left := int64(math.MaxInt64)
 	for _, g := range e.core.Shards {
@@ -39,15 +39,15 @@ func (e *Bulk) roomForMany() int64 {
 	return max(0, left)
 }
 
-// hasCards reports a campaign whose codes have a balance.
 func hasCards(campaign *catalog.Campaign) bool {
 	return campaign != nil && (campaign.Voucher.Type == wire.VoucherGift || campaign.Voucher.Type == wire.VoucherLoyalty)
 }
 
-// roomFor returns why codes of so many campaigns have no room that take so many bytes, and so many in commands; "" if they have.
+// roomFor returns why the codes do not fit, or "". need and commands are their stored and encoded
+// sizes in bytes.
 func (e *Bulk) roomFor(need, codes, commands int64, campaigns int) string {
 	need = e.withChunks(need, codes, campaigns)
-	// The last chunk of each shard has to find more than it takes.
+	// Each shard's last chunk needs extra headroom to be admitted.
 	last := min(shard.ChunksNeed(codes, commands, 0), shard.ChunksNeed(coupon.ImportChunkCodesMax, coupon.ImportChunkBytesMax, 0))
 	left := max(0, e.roomForMany()-last*int64(len(e.core.Shards)))
 	if need <= left {
@@ -56,8 +56,7 @@ func (e *Bulk) roomFor(need, codes, commands int64, campaigns int) string {
 	return fmt.Sprintf("The codes need %s of memory, but only %s is available outside the reserve for redemptions. %s", mebibytes(need), mebibytes(left), messages.IncreaseMemory)
 }
 
-// withChunks adds to what codes need the records of their chunks, and a little, since shards do not get the same
-// number of them.
+// withChunks adds chunk records and a margin for shard skew.
 func (e *Bulk) withChunks(need, codes int64, campaigns int) int64 {
 	const margin = 64
 	return need + need/margin + (codes/coupon.ImportChunkCodesMax+int64(len(e.core.Shards)*max(1, campaigns)))*shard.ChunkNeed
@@ -65,15 +64,15 @@ func (e *Bulk) withChunks(need, codes int64, campaigns int) int64 {
 
 func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20)) }
 
-// sharesRoom lets the log follow the rule, as soon as all nodes know it. Until then the shards decide as before.
+// sharesRoom activates the redemption reserve once all nodes support it.
 func (e *Bulk) sharesRoom(ctx context.Context) {
 	if err := e.core.VersionFor(ctx, shard.RoomVersion); err != nil && !errors.Is(err, core.ErrOlderNodes) {
 		e.core.Log.Debug("failed to reserve memory for redemptions", "error", err)
 	}
 }
 
-// roomToChange returns why so many codes cannot be changed. What was done is kept for a day, and what is
-// left at the end is for people.
+// roomToChange returns why the updates do not fit, or "". Their records stay in memory for a day,
+// and the final reserve is for manual actions.
 func (e *Bulk) roomToChange(codes int64) string {
 	left := int64(0)
 	for _, g := range e.core.Shards {
@@ -86,14 +85,13 @@ func (e *Bulk) roomToChange(codes int64) string {
 	return ""
 }
 
-// waitsForRoom is why a job that deletes codes stands still. It is let in whatever the memory holds, and goes on by
-// itself: who wants a wrong list gone can do nothing better.
+// waitsForRoom explains a stalled delete job. Deletions are always admitted and resume
+// automatically.
 const waitsForRoom = "The memory is full. Deletion resumes when older records are archived; until then the remaining codes are valid unless you disable their campaign. " + messages.IncreaseMemory
 
-// withdrawnUntilRoom is waitsForRoom where the codes are out of use meanwhile.
+// withdrawnUntilRoom is waitsForRoom for codes already withdrawn.
 const withdrawnUntilRoom = "The memory is full. The remaining codes are already declined, and will be deleted when older records are archived. " + messages.IncreaseMemory
 
-// waitForRoom returns why a job that deletes codes stands still.
 func waitForRoom(c *core.Call, job *catalog.Job) error {
 	if how := howToDelete(job); how.Undoes == nil && !how.Listed {
 		return core.Fail(c, wire.KeyCapacity, waitsForRoom)
@@ -101,27 +99,26 @@ func waitForRoom(c *core.Call, job *catalog.Job) error {
 	return core.Fail(c, wire.KeyCapacity, withdrawnUntilRoom)
 }
 
-// isFullForDeletions reports that a great many deletions have to wait.
 func (e *Bulk) isFullForDeletions() bool {
 	return slices.ContainsFunc(e.core.Shards, func(g *core.ShardGroup) bool { return g.State.IsFullForDeletions() })
 }
 
-// noRoom ends a job by rows: another try finds no room either.
+// noRoom fails a job permanently, since a retry would not fit either.
 func noRoom() error {
 	return jobs.Failed(wire.KeyCapacity, "the memory is full")
 }
 
-// isSpent reports that what is left of the memory is for people, who switch off and take back one thing at a time.
+// isSpent reports whether only the reserve for manual disabling and rollbacks remains.
 func (e *Bulk) isSpent() bool {
 	return slices.ContainsFunc(e.core.Shards, func(g *core.ShardGroup) bool { return g.State.IsSpent() })
 }
 
-// isFullForMany reports that many customers at once would take the room of redemptions.
+// isFullForMany reports whether bulk writes would use the redemption reserve.
 func (e *Bulk) isFullForMany() bool {
 	return slices.ContainsFunc(e.core.Shards, func(g *core.ShardGroup) bool { return g.State.RoomForMany() == 0 })
 }
 
-// WarnOfRoom tells an operator at the start of a directory that is fuller than imports may make it.
+// WarnOfRoom logs a startup warning for each shard too full for imports.
 func (e *Bulk) WarnOfRoom() {
 	for _, g := range e.core.Shards {
 		if g.State.RoomForMany() > 0 {
@@ -136,16 +133,15 @@ func (e *Bulk) WarnOfRoom() {
 	}
 }
 
-// roomToGenerate refuses codes that have no room.
 func (e *Bulk) roomToGenerate(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, pattern *coupon.CodePattern, params *jobs.GenerateParams) error {
-	text, err := pattern.Draw(rand.Reader, nil) // all are as long
+	text, err := pattern.Draw(rand.Reader, nil) // all codes have the same length
 	if err != nil {
 		return offers.PatternError(c, err)
 	}
 	row := params.Row()
 	spec, err := e.offers.CompileSpec(c, p, campaign, row)
 	if err != nil {
-		return nil // the job fails, and says why
+		return nil // the job will report the error
 	}
 	if row.HasHolder() {
 		spec.Mask |= shard.SpecHolder

@@ -21,18 +21,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A job by rows changes or creates one object for each row of its file. To add a kind, add it
-// here and in jobs/rows.go.
+// A row job creates or updates one object per row. Register new kinds here and in jobs/rows.go.
 
-// rowKind is what such a job does with a row, given as the JSON of a request.
+// rowKind defines how a job handles a row, given as a JSON request.
 type rowKind struct {
 	read func(e *Bulk, c *core.Call, row []byte) (readRow, error)
-	// columns are those of a CSV file that are no metadata.
+	// columns lists the non-metadata CSV columns.
 	columns headers.Table
-	needs   []string // of them
-	schema  string   // of its metadata
+	needs   []string // required columns
+	schema  string   // metadata schema
 	persons bool
-	list    string // by which answers about such files are remembered
+	list    string // namespace for saved answers
 }
 
 func rowKindOf(kind string) rowKind {
@@ -71,7 +70,7 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 	}
 	var r readRow
 	if err == nil {
-		// For an object without a name of its own: it must not come twice when the row is asked again.
+		// Make retries idempotent for objects without an identifier.
 		c.Key = fmt.Sprintf("%s/%d", job.ID, row.Number)
 		r, err = k.read(j.e, &c, text)
 	}
@@ -100,16 +99,14 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 	}
 }
 
-// readRow is a row whose request was read.
 type readRow struct {
 	object string
-	// names are what rows of the same object share. Where it is not known which objects a row
-	// changes, all rows share one.
+	// names are ordering keys shared by rows of the same object. If the object is unknown, all rows
+	// share one.
 	names []coupon.Hash
 	do    func(context.Context, core.Call) error
 }
 
-// named is the name of an object in one file.
 func named(parts ...string) []coupon.Hash {
 	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
 	le := binary.LittleEndian
@@ -160,7 +157,7 @@ func (e *Bulk) productRow(c *core.Call, row []byte) (r readRow, err error) {
 func (e *Bulk) skuRow(c *core.Call, row []byte) (r readRow, err error) {
 	of := new(struct {
 		ProductID       string `json:"product_id"`
-		ProductSourceID string `json:"product_source_id"` // of an export: its ids are those of another server, perhaps
+		ProductSourceID string `json:"product_source_id"` // preferred, since exported IDs may be from another server
 		wire.SKUPut
 	})
 	if err := wire.Decode(row, of); err != nil {
@@ -221,7 +218,7 @@ func (j *jobRunner) RowKey(kind string, header []string) int {
 	return -1
 }
 
-// ChangeMetadata starts a job that gives metadata to each of the objects that the request names.
+// ChangeMetadata starts a job that sets metadata on the listed objects.
 func (e *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req *wire.MetadataChange) (*wire.Accepted, error) {
 	field, names := "source_ids", req.SourceIDs
 	if kind == wire.AsyncVouchersMetadata {
@@ -249,7 +246,7 @@ func (e *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req
 	return e.ImportRows(ctx, c, kind, FormatJSON, bytes.NewReader(body))
 }
 
-// mayChangeCards goes through a file that changes codes, before there is a job.
+// mayChangeCards checks card permissions for every row before the job is created.
 func (e *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.PutJob) error {
 	if offers.GivesFreely(c) {
 		return nil
@@ -257,7 +254,7 @@ func (e *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.Pu
 	return e.Jobs.Runner.EachRow(ctx, &catalog.Job{NewJob: put.NewJob}, func(row *jobs.Row) error {
 		var req wire.VoucherUpdate
 		if wire.Decode(row.Object, &req) != nil {
-			return nil // the job says what is wrong with it
+			return nil // the job will reject the row
 		}
 		var l shard.Look
 		r := e.offers.ResolveText(offers.ProjectOf(c, e.core.Catalog.View()), req.Code, nil)

@@ -16,8 +16,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// checkHeader refuses a file that lacks a column, has one twice or has none that is known. It
-// returns those that are kept as metadata, and those that are left out since they have passwords.
+// checkHeader rejects missing, duplicate or entirely unknown columns. It returns the metadata
+// columns and the skipped password columns.
 func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []string, err error) {
 	seen, known, columns := map[string]string{}, map[string]bool{}, k.columns.Of(header)
 	for i, cell := range header {
@@ -58,7 +58,7 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 	return metadata, secret, nil
 }
 
-// objectOfCells writes a row as the request that does the same. An empty cell says nothing.
+// objectOfCells converts a CSV row to a JSON request, omitting empty cells.
 func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error) {
 	v, header, cells := e.core.Catalog.View(), row.Header, row.Cells
 	var schema *promo.Schema
@@ -86,7 +86,7 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 		case cell == "" || column.As == headers.Nothing || column.As == headers.Home:
 		case isAddress:
 			address[part] = cell
-		case k.persons && header[i] == "address" && strings.HasPrefix(cell, "{"): // as an export has it
+		case k.persons && header[i] == "address" && strings.HasPrefix(cell, "{"): // export format
 			if json.Unmarshal([]byte(cell), &address) != nil {
 				return nil, core.Field(c, wire.KeyInvalidPayload, "address", "must be a JSON object")
 			}
@@ -118,13 +118,13 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 			metadata[name] = schema.FromText(name, cell)
 		}
 	}
-	if email, _ := object["email"].(string); email != "" && object["id"] == nil && coupon.EmailName(email, false) == "" { // with an id another server had it
+	// rows with an ID were accepted by another server
+	if email, _ := object["email"].(string); email != "" && object["id"] == nil && coupon.EmailName(email, false) == "" {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "email", "is "+strconv.Quote(email)+", which is not an email address: use one like ann@shop.example, or leave it empty")
 	}
 	return joinObject(object, metadata, address)
 }
 
-// joinObject puts together what several columns have said.
 func joinObject(object map[string]any, metadata map[string]json.RawMessage, address map[string]string) ([]byte, error) {
 	headers.WholeName(object)
 	if len(metadata) > 0 {
@@ -136,7 +136,7 @@ func joinObject(object map[string]any, metadata map[string]json.RawMessage, addr
 	return json.Marshal(object)
 }
 
-// currencyOfPrices is what a row says, or else home, the project's.
+// currencyOfPrices returns the row's currency, defaulting to home.
 func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells []string) (string, error) {
 	cell := func(member string) (string, headers.Kind) {
 		i := slices.IndexFunc(columns, func(column headers.Column) bool { return column.Member == member })
@@ -158,7 +158,7 @@ func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells
 	return home, offers.PricedHere(c, said, home)
 }
 
-// metadataName is the key of a column that is kept as metadata. An export calls it metadata.KEY.
+// metadataName strips the "metadata." prefix that exports add.
 func metadataName(header string) string {
 	const prefix = "metadata."
 	name := strings.TrimSpace(header)
@@ -168,7 +168,7 @@ func metadataName(header string) string {
 	return name
 }
 
-// unitOfPrices is what a row says of its prices; "" where people wrote them, as 12.50.
+// unitOfPrices returns the row's price unit, or "" for ordinary decimal prices.
 func unitOfPrices(header, cells []string) string {
 	if i := slices.Index(header, priceUnit); i >= 0 && i < len(cells) && (cells[i] == wire.AmountsMinor || cells[i] == wire.AmountsMajor) {
 		return cells[i]
@@ -179,13 +179,11 @@ func unitOfPrices(header, cells []string) string {
 	return ""
 }
 
-// ownExport reports the header of an export of products or SKUs for which nobody chose columns: there
-// money is in minor units.
+// ownExport recognizes a default product or SKU export, whose prices are in minor units.
 func ownExport(header []string) bool {
 	return slices.Contains(header, "id") && slices.Contains(header, "created_at") && slices.Contains(header, "price") && slices.Contains(header, "image_url")
 }
 
-// reported are columns of such an export that say nothing of the object.
 func reported(header string) bool {
 	return header == "id" || header == "created_at" || header == "updated_at"
 }
@@ -210,7 +208,7 @@ func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any
 		return day, nil
 	case headers.List:
 		var list []string
-		if json.Unmarshal([]byte(cell), &list) == nil { // as an export has it
+		if json.Unmarshal([]byte(cell), &list) == nil { // export format
 			return list, nil
 		}
 		for part := range strings.SplitSeq(cell, ",") {

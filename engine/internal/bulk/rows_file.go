@@ -17,8 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportRows takes a file whose rows change or create an object each: it is on disk with its
-// digest before the answer, and a job goes through it, also after a crash.
+// ImportRows durably spools a file and starts a job that creates or updates one object per row.
 func (e *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
 	return e.importRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
 }
@@ -64,7 +63,6 @@ func rowsBytesMax(format ImportFormat) int64 {
 	return coupon.UploadBytesMax
 }
 
-// fillRowsJob says in the job how the file is read, or returns why there can be none.
 func (e *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, put *catalog.PutJob) (err error) {
 	if refused := file.report.Refused; len(refused) > 0 {
 		return core.Fail(c, wire.KeyInvalidPayload, strings.Join(refused, ". "))
@@ -82,15 +80,14 @@ func (e *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, pu
 	return nil
 }
 
-// rowsFile is a file that was read, before there is a job.
+// rowsFile is the analysis of a row job's file.
 type rowsFile struct {
 	params  jobs.ImportParams
-	header  []string           // as it is written
-	report  *wire.ImportReport // how it was read, what is asked, and why it is refused
+	header  []string // before mapping
+	report  *wire.ImportReport
 	learned map[string]wire.ImportAnswer
 }
 
-// studyRows reads a spooled file once.
 func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, name string) (*rowsFile, error) {
 	k, r := rowKindOf(req.Kind), jobs.NewReport()
 	f := &rowsFile{params: jobs.ImportParams{Format: req.Format}, report: r}
@@ -167,7 +164,7 @@ func (k *rowKind) detect(header []string) (fields []string) {
 	return fields
 }
 
-// readHeader says in the report what each column is, or why the header is refused.
+// readHeader adds the column mapping or header error to the report.
 func (f *rowsFile) readHeader(c *core.Call, k *rowKind, fields []string) {
 	r, header := f.report, f.params.Meant(f.header)
 	metadata, secret, refusal := checkHeader(c, k, header)

@@ -14,11 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// triedRowsMax is how many rows a report shows as they will be.
 const triedRowsMax = 5
 
-// TryRows says what would come of a file for ImportRows, and changes nothing. Each row is checked as its change
-// would be.
+// TryRows is a dry run of ImportRows that validates every row.
 func (e *Bulk) TryRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.ImportReport, error) {
 	return e.tryRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
 }
@@ -30,7 +28,7 @@ func (e *Bulk) tryRows(ctx context.Context, c core.Call, req *ImportRequest, bod
 	}
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncProductsImport, wire.AsyncSKUsImport, wire.AsyncOrdersImport:
-	default: // changes of codes know no dry run
+	default: // code updates have no dry run
 		return nil, core.Fail(&c, wire.KeyNotSupported, "This version does not support the job type "+kind)
 	}
 	limit := rowsBytesMax(format)
@@ -52,7 +50,6 @@ func (e *Bulk) tryRows(ctx context.Context, c core.Call, req *ImportRequest, bod
 	return e.tryEach(ctx, c, name, kind, &file.params, file.report)
 }
 
-// tryEach adds to a report what would come of each row of a spooled file.
 func (e *Bulk) tryEach(ctx context.Context, c core.Call, name, kind string, how *jobs.ImportParams, report *wire.ImportReport) (*wire.ImportReport, error) {
 	k := rowKindOf(kind)
 	err := e.Jobs.Runner.TryRows(ctx, name, kind, how, report, func(row *jobs.Row) (string, *wire.Error) {
@@ -86,7 +83,6 @@ func (e *Bulk) previewObject(c *core.Call, name string, text []byte) []wire.Impo
 	return []wire.ImportRow{{Line: o.Line, Code: name, Money: wire.Money(*cmp.Or(o.Price, o.Amount), currency)}}
 }
 
-// tryRow returns what a row is, and why its change would be refused.
 func (e *Bulk) tryRow(ctx context.Context, c core.Call, k *rowKind, row *jobs.Row) (object string, text []byte, err error) {
 	core.Proof(&c.Caller).Tries, c.Key = true, ""
 	if text = row.Object; text == nil {

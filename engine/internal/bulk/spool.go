@@ -19,11 +19,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// spoolCopies is the other nodes' spools as the jobs see them. Who keeps a file fetches it from
-// the node that asks, so that a large one does not hold up what shares a connection with it.
+// spoolCopies replicates spool files. Peers pull each file, so large transfers do not block the
+// shared RPC connection.
 type spoolCopies struct {
 	e    *Bulk
-	runs atomic.Uint64 // jobs that this process has begun with
+	runs atomic.Uint64 // job runs started by this process
 }
 
 var _ jobs.Copies = (*spoolCopies)(nil)
@@ -32,16 +32,15 @@ const (
 	// keepLeast and keepBytesPerMilli bound how long a node may take to copy a file.
 	keepLeast         = 10 * time.Second
 	keepBytesPerMilli = 1 << 10
-	// standingWait is for questions without a file.
+	// standingWait applies to RPCs that transfer no file.
 	standingWait = 5 * time.Second
-	// sweepEvery is how often a node looks for files that others have left here.
-	sweepEvery = 10 * time.Minute
+	sweepEvery   = 10 * time.Minute
 )
 
-// errNoMajority: too few nodes have answered. What was asked for may be done later.
+// errNoMajority means that too few nodes responded. The operation may still complete.
 var errNoMajority = errors.New("too few nodes are reachable")
 
-// shareSpool lets other nodes copy the files of jobs, and copies theirs.
+// shareSpool registers the spool RPC handlers and starts replication.
 func (e *Bulk) shareSpool() {
 	if e.core.IsAlone() {
 		return
@@ -78,7 +77,6 @@ func readStanding(q *binread.Reader) jobs.Standing {
 	return jobs.Standing{Run: q.U64(), Bytes: int64(q.U64())}
 }
 
-// takeSpooled copies a file of a node's spool.
 func (e *Bulk) takeSpooled(ctx context.Context, node, name string, to jobs.Standing, begins bool) error {
 	return e.Jobs.Runner.Take(name, to, begins, func(w io.Writer, from int64) error {
 		le := binary.LittleEndian
@@ -102,14 +100,13 @@ func (e *Bulk) sweepSpool(ctx context.Context) {
 	}
 }
 
-// nodeSaid is what one node says.
 type nodeSaid struct {
 	node string
 	body []byte
 	err  error
 }
 
-// askOthers asks all other nodes, and returns how many. As many answers or errors come.
+// askOthers calls all peers and returns the number of results that the channel will deliver.
 func (e *Bulk) askOthers(wait time.Duration, kind uint8, question []byte) (int, <-chan nodeSaid) {
 	nodes := e.node.Others()
 	answers := make(chan nodeSaid, len(nodes))
@@ -128,9 +125,8 @@ func (e *Bulk) askOthers(wait time.Duration, kind uint8, question []byte) (int, 
 	return len(nodes), answers
 }
 
-// askMajority asks all other nodes, and returns the answers when a majority of the catalog's voters is among
-// them, together with this node: one of them leads next. Nodes without a vote are asked too, and hold up nobody.
-// Who has not answered by then goes on, and nobody hears it.
+// askMajority calls all peers and returns once a majority of catalog voters, counting this node,
+// has succeeded. It never waits for non-voters. Remaining calls continue in the background.
 func (e *Bulk) askMajority(ctx context.Context, wait time.Duration, kind uint8, question []byte) ([]nodeSaid, error) {
 	nodes, answers := e.askOthers(wait, kind, question)
 	missing := node.NewMajority(e.core.CatLog.Members().All)
@@ -165,14 +161,14 @@ func (s *spoolCopies) Keep(ctx context.Context, name string, to jobs.Standing) e
 	return err
 }
 
-// Begin satisfies jobs.Copies. Only the leader of the catalog works, so its term tells runs apart.
+// Begin satisfies jobs.Copies. Only the catalog leader runs jobs, so its term distinguishes runs.
 func (s *spoolCopies) Begin(ctx context.Context, name string) (run uint64, err error) {
 	run = s.e.core.CatLog.Status().Term<<20 | s.runs.Add(1)&(1<<20-1)
 	return run, s.e.newestSpooled(ctx, name, run)
 }
 
-// newestSpooled brings a file here as new as a majority has it. With a run nothing of an earlier one
-// is written any more.
+// newestSpooled fetches the newest copy among a majority. A nonzero run fences writes from earlier
+// runs.
 func (e *Bulk) newestSpooled(ctx context.Context, name string, run uint64) error {
 	answers, err := e.askMajority(ctx, standingWait, core.QuestionStanding, append(binary.LittleEndian.AppendUint64(nil, run), name...))
 	if err != nil {
@@ -181,7 +177,6 @@ func (e *Bulk) newestSpooled(ctx context.Context, name string, run uint64) error
 	return e.takeNewest(ctx, name, answers)
 }
 
-// takeNewest copies a file from the node that has the newest of those who have answered, unless it is here.
 func (e *Bulk) takeNewest(ctx context.Context, name string, answers []nodeSaid) error {
 	newest, err := e.Jobs.Runner.Standing(name, 0)
 	if err != nil {
@@ -206,12 +201,12 @@ func (s *spoolCopies) Drop(name string) {
 		go func() {
 			ctx, cancel := context.WithTimeout(s.e.core.Running, standingWait)
 			defer cancel()
-			_, _ = s.e.core.Host.Ask(ctx, node, core.QuestionDrop, []byte(name)) // who does not answer sweeps later
+			_, _ = s.e.core.Host.Ask(ctx, node, core.QuestionDrop, []byte(name)) // unreachable nodes sweep later
 		}()
 	}
 }
 
-// keepUpload has a majority keep an upload before there is a job that needs it.
+// keepUpload copies an upload to a majority before its job is created.
 func (e *Bulk) keepUpload(ctx context.Context, c *core.Call, name string) error {
 	if name == "" || e.core.IsAlone() {
 		return nil
@@ -227,7 +222,6 @@ func (e *Bulk) keepUpload(ctx context.Context, c *core.Call, name string) error 
 	return nil
 }
 
-// newestRejects brings the list of a job's rejected rows here.
 func (e *Bulk) newestRejects(ctx context.Context, job *catalog.Job) error {
 	if e.core.IsAlone() {
 		return nil
@@ -242,7 +236,6 @@ func (e *Bulk) newestRejects(ctx context.Context, job *catalog.Job) error {
 	return e.spooledAnywhere(ctx, name)
 }
 
-// keepWait is how long a node may take to copy a file.
 func keepWait(to jobs.Standing) time.Duration {
 	return keepLeast + time.Duration(to.Bytes/keepBytesPerMilli)*time.Millisecond
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// spooledAnywhere brings a file here that too few nodes have for a majority to know of it: see spreadSpool. That
-// nobody has it is true only if all have said so.
+// spooledAnywhere fetches a file that only a minority may have; see spreadSpool. Absence is
+// confirmed only if all peers respond.
 func (e *Bulk) spooledAnywhere(ctx context.Context, name string) error {
 	nodes, answers := e.askOthers(standingWait, core.QuestionStanding, append(binary.LittleEndian.AppendUint64(nil, 0), name...))
 	var all []nodeSaid
@@ -38,10 +38,10 @@ func (e *Bulk) spooledAnywhere(ctx context.Context, name string) error {
 	return errors.Join(why...)
 }
 
-// spreadEvery is how often a node looks whether others have come.
 const spreadEvery = 5 * time.Second
 
-// spreadSpool gives nodes that have come what is kept here: a server that was alone has the only copy.
+// spreadSpool copies spool files to new nodes, since a formerly standalone server has the only
+// copy.
 func (e *Bulk) spreadSpool(ctx context.Context) {
 	t := time.NewTicker(spreadEvery)
 	defer t.Stop()
@@ -53,7 +53,7 @@ func (e *Bulk) spreadSpool(ctx context.Context) {
 		var over sync.WaitGroup
 		for i, node := range others {
 			if !given[node] {
-				over.Go(func() { done[i] = e.giveSpool(ctx, node) == nil }) // who does not answer is asked again
+				over.Go(func() { done[i] = e.giveSpool(ctx, node) == nil }) // retried on the next tick
 			}
 		}
 		over.Wait()
@@ -68,7 +68,6 @@ func (e *Bulk) spreadSpool(ctx context.Context) {
 	}
 }
 
-// giveSpool has a node copy the files that it lacks.
 func (e *Bulk) giveSpool(ctx context.Context, node string) error {
 	names, err := e.Jobs.Runner.Kept()
 	if err != nil {

@@ -19,10 +19,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// UndoJob takes back what a job has done. A change of all codes that match goes back to what was there
-// before: see undoMatching. The codes that an import or a generation made are deleted, by a job of its own: all that
-// nobody has redeemed, was given later or has reserved, and whose money nobody has moved. The others
-// stay, and the job lists them. When this returns none of the others redeems any more: see withdrawMade. Campaigns that the import made go with their last code. The key of the import is given up, so that the file can come again.
+// UndoJob starts a job that reverts a bulk update (see undoMatching) or deletes imported or
+// generated codes. Codes since redeemed, assigned, reserved or adjusted remain and are listed as
+// rejects; the rest are unredeemable on return. Campaigns created by the import are deleted once
+// empty. The import's idempotency key is released.
 func (e *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accepted, error) {
 	if err := errors.Join(e.offers.MayEdit(ctx, &c), e.core.MayChange(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
@@ -53,7 +53,7 @@ func (e *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 		made <- n
 	}()
 	name, digest, _, err := e.Jobs.Runner.Spool(ctx, list, coupon.UploadBytesMax)
-	_ = list.Close() // never an error; it ends the writer where the spool stopped early
+	_ = list.Close() // cannot fail; unblocks the writer
 	total := <-made
 	if err != nil {
 		return nil, spoolError(&c, err, FormatCSV, coupon.UploadBytesMax)
@@ -65,7 +65,7 @@ func (e *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	how := &jobs.ImportParams{Format: FormatCSV, Withdraws: job.Made}
 	if err := e.core.VersionFor(ctx, shard.WithdrawVersion); err == nil {
 		how.Undoes = of
-	} else if !errors.Is(err, core.ErrOlderNodes) { // else the codes go one by one, as they did
+	} else if !errors.Is(err, core.ErrOlderNodes) { // older nodes delete without withdrawing first
 		return nil, core.Replication(&c, err)
 	}
 	if put.Params, err = how.Encode(); err != nil {
@@ -76,7 +76,7 @@ func (e *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	if err != nil {
 		return nil, err
 	}
-	defer e.Jobs.wake() // after it: the deletions would hold up the disk
+	defer e.Jobs.wake() // deferred: deletions would compete for the disk
 	if err := e.withdrawBefore(ctx, &c, reply.ID); err != nil {
 		return nil, err
 	}
@@ -89,7 +89,6 @@ func makerOf(job *catalog.Job) *jobs.Maker {
 	return &jobs.Maker{Job: job.Ordinal, Campaign: job.Campaign, Named: named, From: job.EnqueuedAt - coupon.StampJumpMillisMax, Until: job.FinishedAt + coupon.StampJumpMillisMax}
 }
 
-// writeMade writes the ids and texts of the codes that a job made, and returns how many.
 func (e *Bulk) writeMade(to io.Writer, of *jobs.Maker) (n int64, err error) {
 	out := csv.NewWriter(to)
 	if err := out.Write([]string{"id", "code"}); err != nil {
@@ -108,7 +107,7 @@ func (e *Bulk) writeMade(to io.Writer, of *jobs.Maker) (n int64, err error) {
 	return n, errors.Join(err, out.Error())
 }
 
-// eachMade calls see with the codes that a job made and that are still there, chunk by chunk. They are lent.
+// eachMade visits a job's remaining codes by chunk. The callback must not retain them.
 func (e *Bulk) eachMade(of *jobs.Maker, see func(*core.ShardGroup, []shard.CodeView) error) error {
 	made, looks := make([]shard.CodeView, 0, coupon.ImportChunkCodesMax), make([]shard.Look, coupon.ImportChunkCodesMax)
 	return e.eachChunk(of, func(g *core.ShardGroup, project uint32, places []shard.CodePlace) error {
@@ -124,8 +123,8 @@ func (e *Bulk) eachMade(of *jobs.Maker, see func(*core.ShardGroup, []shard.CodeV
 	})
 }
 
-// eachChunk calls see with the places of all codes that a job made, also of those that were deleted since, chunk by
-// chunk. It reads none of them. The places are see's to keep.
+// eachChunk visits the locations of a job's codes by chunk, including deleted ones. The callback
+// may retain them.
 func (e *Bulk) eachChunk(of *jobs.Maker, see func(g *core.ShardGroup, project uint32, places []shard.CodePlace) error) error {
 	var rec shard.Record
 	for _, g := range e.core.Shards {
@@ -149,10 +148,8 @@ func (e *Bulk) eachChunk(of *jobs.Maker, see func(g *core.ShardGroup, project ui
 	return nil
 }
 
-// undoCells are the columns of such a list.
 var undoCells = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}}
 
-// undoRow deletes one of the codes.
 func (e *Bulk) undoRow(c *core.Call, row []byte) (r readRow, err error) {
 	var of struct {
 		ID   string `json:"id"`
@@ -165,7 +162,7 @@ func (e *Bulk) undoRow(c *core.Call, row []byte) (r readRow, err error) {
 	return readRow{of.Code, named(of.ID), func(ctx context.Context, c core.Call) error { return e.withdraw(ctx, &c, of.ID) }}, nil
 }
 
-// withdraw deletes a code that nobody has used. One that is gone is no error.
+// withdraw deletes an unused code, ignoring missing codes.
 func (e *Bulk) withdraw(ctx context.Context, c *core.Call, id string) error {
 	r, l, err := e.offers.FindToChange(ctx, c, id, shard.KindDelete, coupon.Hash{})
 	if core.IsKey(err, wire.KeyNotFound) {
@@ -199,7 +196,7 @@ func (e *Bulk) withdraw(ctx context.Context, c *core.Call, id string) error {
 	return e.offers.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, e.offers.TermsOf(v, offers.ProjectOf(c, v), l.View.Code))
 }
 
-// withdrawCampaigns deletes the campaigns that an undone import had made, if no code is left in them.
+// withdrawCampaigns deletes the empty campaigns created by an undone import.
 func (e *Bulk) withdrawCampaigns(ctx context.Context, f *catalog.JobFinish) error {
 	job := e.core.Catalog.View().Job(f.Job)
 	if job == nil || job.Kind != wire.AsyncVouchersUndo || f.Status != catalog.JobDone {

@@ -15,25 +15,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who deletes many codes is answered when none of them redeems any more (P7). To delete them takes a record each, for
-// which a full memory may have no room before a day has passed. So they are withdrawn first, which takes nothing, and the
-// job deletes them as room comes. What the job leaves, since it is cancelled or somebody was given a code meanwhile, is
-// given back at its end.
+// A bulk delete responds only once none of its codes is redeemable (P7). Deletion needs a record
+// per code, which may take a day to fit in memory, so codes are first withdrawn, which needs none.
+// Codes left by cancellation or concurrent assignment are reinstated when the job ends.
 //
-// An undone import leaves the codes that somebody uses already, and they are not withdrawn. A deletion of all that match
-// takes those, too.
+// Undoing an import skips codes in use. Deleting by filter includes them.
 
-// outgoing are the codes that a job deletes, and that are out of use until then.
+// outgoing is the set of codes withdrawn pending deletion.
 type outgoing struct {
-	of   *jobs.Maker // what made them, if an import is undone
-	used bool        // also those that somebody uses
+	of   *jobs.Maker // the job being undone, if any
+	used bool        // include codes in use
 	each func(see seeCodes) error
 }
 
-// seeCodes gets some codes of a shard, up to coupon.ImportChunkCodesMax. They are its own.
+// seeCodes receives up to coupon.ImportChunkCodesMax codes of one shard and may retain them.
 type seeCodes func(*core.ShardGroup, []shard.CodePlace) error
 
-// outgoingOf is nil for other jobs, and for those that an earlier version began: their codes work until they are deleted.
+// outgoingOf returns nil for non-delete jobs and for those of earlier versions, which do not
+// withdraw codes.
 func (e *Bulk) outgoingOf(ctx context.Context, job *catalog.Job) (*outgoing, error) {
 	how := howToDelete(job)
 	switch {
@@ -44,7 +43,7 @@ func (e *Bulk) outgoingOf(ctx context.Context, job *catalog.Job) (*outgoing, err
 	case !how.Listed:
 		return nil, nil
 	}
-	// The list is read once: it may have gone when its codes are given back.
+	// Load the list once: the file may be gone when codes are reinstated.
 	listed := make([][]shard.CodePlace, len(e.core.Shards))
 	p := e.core.Catalog.View().Project(job.Project)
 	err := e.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
@@ -66,7 +65,7 @@ func (e *Bulk) outgoingOf(ctx context.Context, job *catalog.Job) (*outgoing, err
 	}}, err
 }
 
-// howToDelete has Undoes or Listed where the codes of a job are out of use until it deletes them.
+// howToDelete returns parameters with Undoes or Listed set if the job withdraws codes first.
 func howToDelete(job *catalog.Job) (how jobs.ImportParams) {
 	if job == nil || job.Kind != wire.AsyncVouchersUndo && job.Kind != wire.AsyncVouchersMatchingDelete || json.Unmarshal(job.Params, &how) != nil {
 		return jobs.ImportParams{}
@@ -74,8 +73,8 @@ func howToDelete(job *catalog.Job) (how jobs.ImportParams) {
 	return how
 }
 
-// withdrawBefore takes the codes of a job that is there out of use, before its caller is answered. An error leaves it
-// unknown, and the same request goes on: the job is there.
+// withdrawBefore withdraws a stored job's codes before responding. On error the outcome is unknown,
+// and a retry resumes.
 func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) error {
 	unknown := func(err error) error {
 		e.core.Log.Warn("not all codes of a delete job are withdrawn yet", "job", id, "error", err)
@@ -88,7 +87,8 @@ func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) erro
 	if isEnding(job) {
 		return nil
 	}
-	if !e.core.IsAlone() && howToDelete(job).Listed { // another node may have been asked first
+	// another node may have handled the first attempt
+	if !e.core.IsAlone() && howToDelete(job).Listed {
 		if err := e.newestSpooled(ctx, job.Spool, 0); err != nil {
 			return unknown(err)
 		}
@@ -101,14 +101,15 @@ func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) erro
 		return nil
 	}
 	for _, other := range e.undoing(out.of, job) {
-		if isEnding(other) { // and gives back what this one takes
+		if isEnding(other) { // it would reinstate these codes
 			return core.Fail(c, wire.KeyOutcomeUnknown, "An undo of the same import is being canceled. Retry with the same idempotency key")
 		}
 	}
 	if err := e.withdrawAll(ctx, job.Project, out, false); err != nil {
 		return unknown(err)
 	}
-	if job, err = e.currentJob(ctx, c, id); err == nil && isEnding(job) { // it may have given back what was taken after that
+	// its reinstatement may have preceded this withdrawal
+	if job, err = e.currentJob(ctx, c, id); err == nil && isEnding(job) {
 		err = e.giveBack(ctx, job, out, job.Status)
 	}
 	if err != nil {
@@ -128,10 +129,9 @@ func (e *Bulk) currentJob(ctx context.Context, c *core.Call, id string) (*catalo
 	return job, nil
 }
 
-// isEnding reports a job that gives back what it has not deleted, or has done so.
 func isEnding(job *catalog.Job) bool { return job.Status.Finished() || job.Cancelled != 0 }
 
-// undoing returns the other jobs that undo the same import.
+// undoing returns the other active jobs that undo the same import.
 func (e *Bulk) undoing(of *jobs.Maker, but *catalog.Job) (all []*catalog.Job) {
 	for _, job := range e.core.Catalog.View().ActiveJobs() {
 		if by := howToDelete(job).Undoes; of != nil && by != nil && by.Job == of.Job && job.Ordinal != but.Ordinal {
@@ -141,8 +141,8 @@ func (e *Bulk) undoing(of *jobs.Maker, but *catalog.Job) (all []*catalog.Job) {
 	return all
 }
 
-// withdrawFirst is withdrawBefore for a job that begins to delete: who has put it may have got no answer, and never asked
-// again. Each start does it once.
+// withdrawFirst repeats the withdrawal once per run, in case withdrawBefore failed and the client
+// never retried.
 func (j *jobRunner) withdrawFirst(ctx context.Context, job *catalog.Job) error {
 	if how := howToDelete(job); how.Undoes == nil && !how.Listed {
 		return nil
@@ -166,7 +166,8 @@ func (j *jobRunner) withdrawFirst(ctx context.Context, job *catalog.Job) error {
 	return nil
 }
 
-// endDeletion gives back what a job has left. Others may be there to delete some of these codes: they take them again.
+// endDeletion reinstates the job's remaining codes and makes other delete jobs withdraw theirs
+// again.
 func (j *jobRunner) endDeletion(ctx context.Context, f *catalog.JobFinish) error {
 	if f.Failed > 0 {
 		job := j.Job(f.Job)
@@ -184,7 +185,7 @@ func (j *jobRunner) endDeletion(ctx context.Context, f *catalog.JobFinish) error
 	return nil
 }
 
-// withdrawAll takes codes out of use, or gives them back. It may be repeated.
+// withdrawAll idempotently withdraws or reinstates codes.
 func (e *Bulk) withdrawAll(ctx context.Context, project uint32, out *outgoing, back bool) error {
 	c := core.OwnCall(project)
 	if err := e.seeAllMade(ctx, &c); err != nil {
@@ -203,7 +204,7 @@ func (e *Bulk) withdrawAll(ctx context.Context, project uint32, out *outgoing, b
 			if err := e.withdrawCodes(ctx, c, g, q); err != nil {
 				select {
 				case failed <- err:
-				default: // the first one is enough
+				default: // keep the first error
 				}
 			}
 		})
@@ -216,7 +217,7 @@ func (e *Bulk) withdrawAll(ctx context.Context, project uint32, out *outgoing, b
 	return err
 }
 
-// seeAllMade waits until this node has every code that a finished job made: its shards may be behind the others'.
+// seeAllMade waits until the local shards have applied the codes of all finished jobs.
 func (e *Bulk) seeAllMade(ctx context.Context, c *core.Call) error {
 	for _, g := range e.core.Shards {
 		if err := e.core.Current(ctx, c, g.Log); err != nil {
@@ -226,8 +227,8 @@ func (e *Bulk) seeAllMade(ctx context.Context, c *core.Call) error {
 	return nil
 }
 
-// withdrawnAtOnce is how many commands are on their way together: they share a write to the disk, and take a
-// redemption behind them a few milliseconds.
+// withdrawnAtOnce limits in-flight commands. They share a disk write and delay redemptions by a few
+// milliseconds.
 const withdrawnAtOnce = 8
 
 func (e *Bulk) withdrawCodes(ctx context.Context, c core.Call, g *core.ShardGroup, q *shard.Withdraw) error {
@@ -240,8 +241,8 @@ func (e *Bulk) withdrawCodes(ctx context.Context, c core.Call, g *core.ShardGrou
 	return err
 }
 
-// giveBack lets those codes redeem again that a job to delete them leaves, unless another one undoes the same import. One that
-// has failed by itself leaves them out of use: nobody has said that they are wanted.
+// giveBack makes a delete job's remaining codes redeemable, unless another job is undoing the same
+// import or this one failed without being canceled.
 func (e *Bulk) giveBack(ctx context.Context, job *catalog.Job, out *outgoing, status catalog.JobStatus) error {
 	if status == catalog.JobFailed && job.Cancelled == 0 {
 		return nil

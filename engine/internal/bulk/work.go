@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Lead is the work of the node that leads.
+// Lead returns the tasks that run on the leader.
 func (e *Bulk) Lead() []func(context.Context) {
 	work := []func(context.Context){e.Jobs.work, e.runExports}
 	if !e.core.IsAlone() {
@@ -14,11 +14,10 @@ func (e *Bulk) Lead() []func(context.Context) {
 	return work
 }
 
-// lookEvery is how often the leader looks for work that other nodes have put into the catalog.
 const lookEvery = 200 * time.Millisecond
 
-// lookForWork wakes who works on what is in the catalog. The node that took a request wakes its
-// own workers, which do nothing unless it leads.
+// lookForWork wakes the leader's workers on catalog changes, since a request wakes only the node
+// that received it.
 func (e *Bulk) lookForWork(ctx context.Context) {
 	t := time.NewTicker(lookEvery)
 	defer t.Stop()

@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Admit begins every method: it asks whether the caller may do what needs a role, and makes
-// the catalog here as new as the request, since another node may have changed it.
+// Admit starts every API method. It checks the caller's role and store, and waits for a catalog
+// read index.
 func (e *Core) Admit(ctx context.Context, c *Call, role string) error {
 	if err := e.Allow(c, role); err != nil {
 		return err
@@ -20,8 +20,7 @@ func (e *Core) Admit(ctx context.Context, c *Call, role string) error {
 	return e.checkBranch(c)
 }
 
-// Current makes what is read of a log from here on as new as the request (P1), unless the caller
-// does without.
+// Current makes subsequent reads of log linearizable (P1), unless the call allows stale reads.
 func (e *Core) Current(ctx context.Context, c *Call, log Readable) error {
 	if c.Stale {
 		return nil
@@ -32,8 +31,8 @@ func (e *Core) Current(ctx context.Context, c *Call, log Readable) error {
 	return nil
 }
 
-// DataAge is how old what this node holds may be: a Call that is Stale reads that. It is false
-// while nobody knows, since the node has not caught up with a leader since its start.
+// DataAge bounds the staleness of local reads. The age is unknown until the node first catches up
+// with a leader.
 func (e *Core) DataAge() (oldest time.Duration, known bool) {
 	oldest, known = e.CatLog.Age()
 	for _, g := range e.Shards {
@@ -43,9 +42,8 @@ func (e *Core) DataAge() (oldest time.Duration, known bool) {
 	return oldest, known
 }
 
-// KnowsMore makes the catalog here as new as the request, and reports whether it is another one
-// than v. Redemptions, and whoever logs in, ask for it only where they would be refused: what
-// they use of an older catalog, fences look after.
+// KnowsMore waits for a read index and reports whether the catalog has advanced past v. Redemptions
+// and sign-ins call it only before rejecting; fences protect their successes.
 func (e *Core) KnowsMore(ctx context.Context, v catalog.View) bool {
 	if e.IsAlone() {
 		return false
@@ -53,9 +51,8 @@ func (e *Core) KnowsMore(ctx context.Context, v catalog.View) bool {
 	return e.Proof.confirm(ctx) == nil && e.Catalog.View().Index() != v.Index()
 }
 
-// Allow is Admit without a look at the catalog. A revoked key or a project that was switched
-// off is refused by the authentication and, for what was on its way by then, by the project's
-// fence. A node that has failed and was left alive answers nothing from memory.
+// Allow checks the role and that the node has not failed, without reading the catalog.
+// Authentication and the project fence reject revoked keys and disabled projects.
 func (e *Core) Allow(c *Call, role string) error {
 	if e.Host.Failed() {
 		return Fail(c, wire.KeyUnavailable, "This node has failed and must be restarted")
@@ -66,7 +63,8 @@ func (e *Core) Allow(c *Call, role string) error {
 	return nil
 }
 
-// MayEvaluate is Allow for what is decided by the catalog of this node.
+// MayEvaluate is Core.Allow for requests evaluated against the local catalog, which must be
+// recently confirmed.
 func (e *Core) MayEvaluate(ctx context.Context, c *Call, role string) error {
 	if e.Proof != nil && !e.Proof.holds(ctx) {
 		return e.HearsNothing(c)
@@ -74,9 +72,8 @@ func (e *Core) MayEvaluate(ctx context.Context, c *Call, role string) error {
 	return e.Allow(c, role)
 }
 
-// StillAllowed asks the catalog as the evaluation reads it whether the key still
-// opens the project. With the project's fence this closes the gap between
-// authentication and the log (P7).
+// StillAllowed rechecks the credentials against the view being evaluated. With the project fence,
+// this closes the gap between authentication and commit (P7).
 func StillAllowed(c *Call, v catalog.View) error { return AllowedAt(c, v, v.Time()) }
 
 func AllowedAt(c *Call, v catalog.View, now int64) error {
@@ -97,10 +94,11 @@ func AllowedAt(c *Call, v catalog.View, now int64) error {
 	return nil
 }
 
-// MayChange stands before every proposal: a node that is leaving or short of
-// disk still reads and refuses, but changes nothing.
+// MayChange must precede every proposal. It rejects writes while the node is draining, in recovery,
+// or out of memory or disk.
 func (e *Core) MayChange(c *Call) error {
-	if e.Draining.Load() && (e.IsAlone() || e.Running.Err() != nil) { // of several nodes another one leads
+	// in a cluster, another node takes over
+	if e.Draining.Load() && (e.IsAlone() || e.Running.Err() != nil) {
 		return Fail(c, wire.KeyDraining, "")
 	}
 	if restored := e.Condition.InRecovery(); restored != "" {
@@ -126,23 +124,23 @@ type Readable interface {
 	Applied() uint64
 }
 
-// IsAlone reports that there is no other node, and cannot be.
+// IsAlone reports whether this is a standalone node that cannot have peers.
 func (e *Core) IsAlone() bool { return e.Alone }
 
-// condition is how the node is that this runs on.
+// condition reports the health of the local node.
 type condition interface {
-	// IsFull reports that changes are refused for want of room on the disks.
+	// IsFull reports whether writes are rejected for lack of disk space.
 	IsFull() bool
-	// IsFullForJobs reports that jobs wait for room on the disks. It is true earlier than IsFull.
+	// IsFullForJobs reports whether jobs are paused for lack of disk space, which happens first.
 	IsFullForJobs() bool
-	// WhyJobsWait says when they go on.
+	// WhyJobsWait explains when jobs will resume.
 	WhyJobsWait() string
-	// IsRemoved reports that the node is none of the cluster any more.
+	// IsRemoved reports whether the node was removed from the cluster.
 	IsRemoved() bool
-	// InRecovery says to when a directory was restored that waits for its operator; "" is any other.
+	// InRecovery returns the restore point in recovery mode, and otherwise "".
 	InRecovery() string
 }
 
-// DayOf is the time by which keys expire: the catalog's stands still while nobody
-// changes anything, and a clock may be behind.
+// DayOf returns the time for key expiration. Catalog time advances only on writes and the clock may
+// lag, so it uses the later.
 func (e *Core) DayOf(v catalog.View) int64 { return max(v.Time(), e.Clock.UnixMilli()) }

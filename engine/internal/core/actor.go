@@ -7,15 +7,15 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 )
 
-// Every record of a shard has who made the change: the ordinal of a key, or that of a member of the team with
-// catalog.ActorStaff. Others have a number here, which no key has. 0 is a record from before people were told apart.
+// A shard record's actor is an API key ordinal, a team member ordinal with catalog.ActorStaff, or
+// one of these values. Older records have 0.
 const (
-	ActorCustomer = 1<<30 + iota // on her own page
-	ActorProgram                 // which embeds the engine
-	ActorServer                  // Scrip by itself, as when it gives what was earned
+	ActorCustomer = 1<<30 + iota // in the customer portal
+	ActorProgram                 // the embedding program
+	ActorServer                  // an automatic action, such as awarding points
 )
 
-// Doer is who asks for a change of a shard.
+// Doer returns the actor for a shard command.
 func (e *Core) Doer(c *Call) uint32 {
 	by := e.Actor(c)
 	switch {
@@ -29,24 +29,25 @@ func (e *Core) Doer(c *Call) uint32 {
 	return ActorProgram
 }
 
-// OwnCall is for what the engine does by itself in a project.
+// OwnCall returns a Call for the engine's own work in a project.
 func OwnCall(project uint32) Call {
 	c := Call{Caller: Caller{Project: project, Role: RoleAdmin}}
 	Proof(&c.Caller).By = ActorServer
 	return c
 }
 
-// BeginAudit lets the catalog write down who did what. A server that is alone begins with its first change, a
-// cluster when it is finalized: until then an older node would not understand it.
+// BeginAudit enables the audit log. A standalone node does so on its first change, a cluster once
+// its upgrade is finalized.
 func (e *Core) BeginAudit(ctx context.Context) {
 	if err := e.VersionFor(ctx, catalog.AuditVersion); err != nil && !errors.Is(err, ErrOlderNodes) {
 		e.Log.Debug("failed to start the audit log", "error", err)
 	}
 }
 
-// Actor is who asks, as the catalog knows it.
+// Actor returns the actor for a catalog command.
 func (e *Core) Actor(c *Call) uint32 {
-	if by := Proof(&c.Caller).By; by != 0 && (by < ActorCustomer || by&catalog.ActorStaff != 0) { // a job of hers
+	// a job run for a key or member
+	if by := Proof(&c.Caller).By; by != 0 && (by < ActorCustomer || by&catalog.ActorStaff != 0) {
 		return by
 	}
 	if Proof(&c.Caller).Session == 0 || e.CatLog.Status().ActiveVersion < catalog.AuditVersion {

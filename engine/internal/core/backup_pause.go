@@ -11,18 +11,17 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// gate is what a backup closes for the moment of its snapshots: every change passes it,
-// so that no group is ahead of another in what the backup holds. Its zero value is
-// open.
+// gate pauses all writes while a backup takes its snapshots, so that they are consistent across
+// groups. The zero value is open.
 type gate struct {
 	mu     sync.Mutex
 	inside int
-	before int           // waiting at a closed gate
+	before int
 	shut   chan struct{} // not nil while closed; closed when the gate opens
-	empty  chan struct{} // closed when the last one has left a closed gate
+	empty  chan struct{} // closed when in-flight writes have drained
 }
 
-// Enter waits at a closed gate, as long as ctx lives.
+// Enter blocks until the gate is open or ctx is done.
 func (g *gate) Enter(ctx context.Context) error {
 	for {
 		g.mu.Lock()
@@ -44,9 +43,8 @@ func (g *gate) Enter(ctx context.Context) error {
 	}
 }
 
-// gateWaitersMax bounds the changes that wait for a backup's snapshots. One more is told
-// at once: those who wait hold places of the server that reads and refusals need,
-// which do not wait (P10).
+// gateWaitersMax bounds blocked writes, which hold concurrency slots that reads and declines need
+// (P10).
 const gateWaitersMax = 512
 
 // wait returns when the gate opens or ctx ends.
@@ -71,8 +69,8 @@ func (g *gate) Leave() {
 	}
 }
 
-// Close keeps changes out and returns when those under way are over. On an error
-// the gate is open.
+// Close blocks new writes and waits for in-flight ones. On error, this call does not leave the gate
+// closed.
 func (g *gate) Close(ctx context.Context) error {
 	g.mu.Lock()
 	if g.shut != nil {
@@ -103,8 +101,8 @@ func (g *gate) Open() {
 	g.shut, g.empty = nil, nil
 }
 
-// ErrUnspeakable: the command is outside what the log's format can say. It was
-// not proposed: once committed it would stop the group.
+// ErrUnspeakable means that a command failed verification. It was not proposed, since committing it
+// would stop the group.
 var ErrUnspeakable = fmt.Errorf("%w: command exceeds its limits", raftstore.ErrNotProposed)
 
 func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Reply, error) {
@@ -118,8 +116,7 @@ func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Re
 	return r, err
 }
 
-// Submit is Propose for who does not wait. Without an error to is told, and has to
-// leave the gate.
+// Submit is an asynchronous Propose. On success, to receives the result and must leave the gate.
 func (e *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftstore.Waiter[shard.Reply]) error {
 	if err := e.enter(ctx, g, cmd); err != nil {
 		return err
@@ -136,7 +133,7 @@ func (e *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftsto
 	return err
 }
 
-// enter passes the gate with a command that the log can carry.
+// enter verifies cmd and enters the gate.
 func (e *Core) enter(ctx context.Context, g *ShardGroup, cmd []byte) error {
 	if err := e.speakable(ctx, cmd); err != nil {
 		return err
@@ -147,7 +144,7 @@ func (e *Core) enter(ctx context.Context, g *ShardGroup, cmd []byte) error {
 	return e.Gate.Enter(ctx)
 }
 
-// speakable returns why the log cannot carry a command: nobody could read it, or older nodes could not.
+// speakable returns an error if cmd is malformed or unreadable by older nodes.
 func (e *Core) speakable(ctx context.Context, cmd []byte) error {
 	if need := shard.Since(cmd); need > 1 {
 		if err := e.VersionFor(ctx, need); err != nil {

@@ -10,26 +10,23 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// bloomFilter stands in front of a shard's codes: a code that it denies was never
-// issued, and needs no look at the map. A denial is final only after a read index,
-// like every other refusal from memory (P8). Filters that people set in lists are elsewhere: offers/select.go.
+// bloomFilter rejects unknown codes without an index lookup. Like any in-memory decline, that is
+// final only after a read index (P8).
 //
-// It is asked only while nearly all codes that are asked for are guesses. For a code
-// that there is, it has to read all its bits, each from another place in memory, and
-// that takes longer than it saves for several guesses (docs/concepts/benchmarks.md).
+// It is consulted only while nearly all lookups miss, because testing an existing code costs more
+// cache misses than several rejections save (docs/concepts/benchmarks.md).
 type bloomFilter struct {
 	F *bloom.Filter
-	// Guesses rises by one with each guess and falls by guessesPerCode with each code
-	// that there is, between 0 and guessesMax. It only chooses the way to an answer, so
-	// what two goroutines do to it at once may get lost.
+	// Guesses rises by one per miss and falls by guessesPerCode per hit, within [0, guessesMax]. It
+	// is a heuristic, so lost updates are harmless.
 	Guesses atomic.Int32
 }
 
 const (
-	// guessesPerCode guesses pay for asking the filter about one code that there is.
+	// guessesPerCode is the number of misses that offsets the cost of one hit.
 	guessesPerCode = 8
-	// guessesMax is twice what makes the filter worth asking: a flood of guesses is
-	// noticed within a millisecond, and a few typing errors are none.
+	// guessesMax is twice the activation threshold, which a brute-force attack reaches in a
+	// millisecond and typos do not.
 	guessesMax = 512
 )
 
@@ -44,13 +41,12 @@ func NewBloomFilter() (*bloomFilter, error) {
 // Add satisfies shard.BloomFilter.
 func (c *bloomFilter) Add(keys ...uint64) { c.F.Add(keys...) }
 
-// Denies reports a code that was never issued, if it is worth asking.
+// Denies reports whether the filter is active and the code was certainly never issued.
 func (c *bloomFilter) Denies(h coupon.Hash) bool {
 	return c.Guesses.Load() > guessesMax/2 && !c.F.Test(shard.BloomKey(h))
 }
 
-// Learn takes note of whether there was a code. While all are codes, or all are
-// guesses, nothing is written.
+// Learn records a hit or miss. It does not write while the score is saturated.
 func (c *bloomFilter) Learn(found bool) {
 	was := c.Guesses.Load()
 	now := min(was+1, guessesMax)
@@ -62,8 +58,7 @@ func (c *bloomFilter) Learn(found bool) {
 	}
 }
 
-// bloomLookEvery is how often the filters' fill is looked at: a filter that is
-// over its size costs a map look-up a guess, nothing more.
+// bloomLookEvery can be long: an overfull filter only costs an index lookup per miss.
 const bloomLookEvery = time.Second
 
 // RebuildBloomFilters rebuilds filters that have outgrown their size.

@@ -8,17 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/staff"
 )
 
-// Caller is who asks: an authenticated key, or the embedding program itself.
-// It is a plain value.
+// Caller identifies an authenticated client or the embedding program. It may be copied.
 type Caller struct {
 	Project uint32 // catalog ordinal
 	Key     uint32 // catalog ordinal of the key; 0 is the embedding program
 	Role    string // ADMIN, USER, VIEWER, CHECKOUT, SHOP, CLIENT
-	// Staff is the role of a person who has signed in; 0 is a key.
+	// Staff is the role of a signed-in user, or 0 for an API key.
 	Staff staff.Role
-	// Limits are those of a key; 0 is a key without any.
+	// Limits are the API key's restrictions, or 0 for none.
 	Limits staff.Limits
-	// Bound says that the key opens from some networks only: Engine.OpensFrom knows which.
+	// Bound reports whether the key has a network allowlist; see Engine.OpensFrom.
 	Bound bool
 	// LegacyRights marks a key that keeps the wider rights its scopes had in v1.1.0.
 	LegacyRights bool
@@ -26,9 +25,8 @@ type Caller struct {
 	proven proven
 }
 
-// May reports whether the caller may read in an area, or change something there, as far as the table of
-// package staff limits that. Whoever calls a method of the engine for somebody else has asked it: the
-// methods ask for no more than the rank of the role.
+// May reports whether the caller has a right in an area. Engine methods check only the role's rank,
+// so code that calls them on a client's behalf must check this first.
 func (c *Caller) May(a staff.Area, right staff.Right) bool {
 	if c.Staff != 0 {
 		return c.Staff.May(a, right)
@@ -36,56 +34,57 @@ func (c *Caller) May(a staff.Area, right staff.Right) bool {
 	return c.Limits.May(a, right)
 }
 
-// proven is what the engine alone says of a caller, and of what it does for her.
+// proven holds the caller state that only the engine may set.
 type proven struct {
-	// Token marks the secret that was shown, so that what it opened ends with it; 0
-	// binds to the key alone.
+	// Token identifies the presented token, so that access expires with it. 0 binds only to the
+	// key.
 	Token catalog.TokenMark
-	// Session is the document of the person's session.
+	// Session is the ordinal of the user's session document.
 	Session uint32
-	// By is for whom the engine works by itself, as doer has it; 0 is the caller.
+	// By overrides the actor for background work; 0 means the caller.
 	By uint32
-	// Entry is how a customer has entered her own page; nil for everybody else.
+	// Entry is the customer portal token, or nil.
 	Entry *PortalEntry
-	// Shopper is who asks with a public key, or on her own page; nil for everybody else.
+	// Shopper is set for public key and customer portal calls.
 	Shopper *CheckedShopper
-	// Tries is a dry run: everything is checked, and where something would be written it ends with ErrTried.
+	// Tries runs all checks, then returns ErrTried instead of writing.
 	Tries bool
-	// Space is how the change goes by the free space of the disk.
+	// Space selects the free disk space that the change requires.
 	Space Space
-	// Message is the one of a queue that the call carries out; nil for none.
+	// Message is the queue message being processed, or nil.
 	Message *Message
-	// Listed is what a list of the shop brings back that a restored state lacks; nil for what happens now.
+	// Listed is set when reconciling an event that was lost in a restore.
 	Listed *Listed
-	// Release is what a second person has released; nil for nothing.
+	// Release is the approval for this call, or nil.
 	Release *Release
 }
 
-// Space is what a change leaves free on the disk.
+// Space selects the free disk space that a change requires.
 type Space uint8
 
 const (
-	_ Space = iota // any change: it needs the watermark
-	// SpaceLeft is a part of a job, which leaves space to redemptions.
+	_ Space = iota // default: requires the watermark
+	// SpaceLeft is for jobs, which leave space for redemptions.
 	SpaceLeft
-	// SpaceGiven is little, and then more is given back: it is done on a full disk, too.
+	// SpaceGiven is for small writes that free space, and is allowed on a full disk.
 	SpaceGiven
 )
 
-// Listed is something that happened before a restore.
+// Listed describes an event that was lost in a restore and is being reapplied.
 type Listed struct {
-	// Former are its own id then, and that of the redemption which stood for several codes.
+	// Former holds the original IDs of the record and its parent redemption.
 	Former [2]coupon.ID
-	// OrderAmount is what its order cost; 0 if the list does not say it.
+	// OrderAmount is 0 if unknown.
 	OrderAmount int64
-	// ByKey: a change of a balance had a key and no source id. The ledger has the key as its source id, to know it again.
+	// ByKey marks a balance change without a source ID. Its idempotency key is stored as the source
+	// ID for deduplication.
 	ByKey bool
 }
 
-// Proof is what a caller has proven, to read and to change.
+// Proof returns a pointer to the caller's engine-internal state.
 func Proof(c *Caller) *proven { return &c.proven }
 
-// Call is what every operation gets besides its request.
+// Call holds the caller and per-request options of an operation.
 type Call struct {
 	Caller Caller
 	// Key is the idempotency key from the header, or empty. At most
@@ -93,42 +92,41 @@ type Call struct {
 	Key string
 	// RequestID is the trace id; it appears in errors and logs.
 	RequestID string
-	// Languages is the Accept-Language of the request: what a validation rule says to a refused
-	// customer is said in one of them.
+	// Languages is the Accept-Language header, used for validation rule messages.
 	Languages string
-	// Minimal asks Redeem and RedeemBatch for no more of a redemption than its
-	// AppendMinimal writes; the other fields of the answer may be left empty.
+	// Minimal lets Redeem and RedeemBatch fill only the fields that AppendMinimal writes.
 	Minimal bool
-	// Stale asks for what this node holds, without a word of the others. It is for reads only,
-	// and may be as old as Engine.DataAge says.
+	// Stale allows reading local state without contacting other nodes. Engine.DataAge bounds its
+	// age.
 	Stale bool
-	// Branch is the id or the source id of the one that a server asks for. That of a till is known.
+	// Branch is the ID or source ID of the store. A register's store is implied.
 	Branch string
-	// Ask is for Engine.Ask; nil if the caller asks for no release.
+	// Ask requests approval if the change requires it; see Engine.Ask. It may be nil.
 	Ask *Ask
 }
 
-// AsShopper is who asks with a public key, or on her own page; nil for everybody else.
+// AsShopper returns the shopper of a public key or customer portal call, or nil.
 func AsShopper(c *Call) *CheckedShopper { return c.Caller.proven.Shopper }
 
-// Roles, from the one that may do everything to the one that only reads.
+// Caller roles.
 const (
 	RoleAdmin  = "ADMIN"
 	RoleUser   = "USER"
 	RoleViewer = "VIEWER"
-	// RoleCheckout validates, reserves, redeems and gives back.
+	// RoleCheckout may validate, reserve, redeem and roll back.
 	RoleCheckout = "CHECKOUT"
-	// RoleShop is RoleCheckout for a whole shop: it writes orders, customers and products, too, and says what it has sold.
+	// RoleShop extends RoleCheckout with writing orders, customers and products, and reporting
+	// sales.
 	RoleShop = "SHOP"
-	// RoleManagement is that of management keys, which open /management/v1 of all projects, and nothing else.
+	// RoleManagement may access only /management/v1, for all projects.
 	RoleManagement = "MANAGEMENT"
-	// RoleClient is that of public keys, which only the methods for them take.
+	// RoleClient is the role of public keys, accepted only by client methods.
 	RoleClient = "CLIENT"
-	// RoleCustomer is that of a customer on her own page, which only the methods for it take.
+	// RoleCustomer is accepted only by customer portal methods.
 	RoleCustomer = "CUSTOMER"
 )
 
-// RoleRank orders roles by what they may do.
+// RoleRank orders roles by privilege.
 func RoleRank(role string) int {
 	switch role {
 	case RoleAdmin:
@@ -141,18 +139,18 @@ func RoleRank(role string) int {
 	return 0
 }
 
-// CheckedShopper is a Shopper whose token was opened.
+// CheckedShopper is a Shopper whose token has been verified.
 type CheckedShopper struct {
-	Customer coupon.ID // that was proven; zero is nobody
+	Customer coupon.ID // authenticated customer, or zero
 	ID       string    // of that customer
-	Named    coupon.ID // whom the page names by an id, which nobody can guess
+	Named    coupon.ID // customer identified only by their unguessable ID
 	Network  netip.Prefix
 	Guesser  GuesserKey
-	Entered  bool // on her own page, and not with a public key
+	Entered  bool // in the customer portal rather than using a public key
 }
 
-// GuesserKey is who guesses: a customer who has proven to be one, else a network. The zero
-// value of both is nobody who could be stopped.
+// GuesserKey is the subject of brute-force protection: an authenticated customer, or else a
+// network. A key with neither cannot be blocked.
 type GuesserKey struct {
 	Project  uint32
 	Customer coupon.ID
@@ -168,7 +166,7 @@ func GuesserOf(project uint32, network netip.Prefix, proven coupon.ID) GuesserKe
 
 func (k *GuesserKey) Known() bool { return k.Network.IsValid() || k.Customer != (coupon.ID{}) }
 
-// PortalEntry is what a token says.
+// PortalEntry holds the claims of a customer portal token.
 type PortalEntry struct {
 	Kind        uint8
 	Project     uint32
@@ -178,5 +176,5 @@ type PortalEntry struct {
 	ID          string // of the customer
 }
 
-// PortalMark tells one token from another.
+// PortalMark identifies a portal token.
 type PortalMark [8]byte

@@ -9,24 +9,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Not every change of the catalog raises a fence: products, segments and texts do not, and neither does
-// anything keep a validation from being answered by an old one. So a node of several evaluates nothing
-// by a catalog that has not been confirmed for over a second: a node that is cut off stops answering,
-// and does not go on with what it knew.
+// Fences do not cover validations, or changes to products, segments and texts. A cluster node
+// therefore evaluates only against a catalog confirmed within the last second, so a partitioned
+// node stops serving stale results.
 
 const (
 	catalogProofHolds = time.Second
 	catalogProofEvery = catalogProofHolds / 4
-	// catalogProofWait bounds one confirmation that nobody waits for.
+	// catalogProofWait bounds one background confirmation.
 	catalogProofWait = 2 * time.Second
 )
 
-// CatalogProof is when the catalog of this node was known to hold all that was acknowledged. Its zero
-// value is that of a node that is alone.
+// CatalogProof tracks when a read index last confirmed that the local catalog was current.
+// Standalone nodes do not need one.
 type CatalogProof struct {
 	Began time.Time
 	Ask   func(ctx context.Context) (uint64, error)
-	At    atomic.Int64 // when the newest confirmation was asked for, since began
+	At    atomic.Int64 // start of the last successful confirmation, relative to CatalogProof.Began
 }
 
 func (p *CatalogProof) confirm(ctx context.Context) error {
@@ -39,7 +38,7 @@ func (p *CatalogProof) confirm(ctx context.Context) error {
 	return nil
 }
 
-// holds reports whether the catalog may be evaluated. It asks where the last confirmation is too old.
+// holds reports whether the catalog is fresh enough, confirming it again if necessary.
 func (p *CatalogProof) holds(ctx context.Context) bool {
 	if time.Since(p.Began)-time.Duration(p.At.Load()) <= catalogProofHolds {
 		return true
@@ -47,7 +46,7 @@ func (p *CatalogProof) holds(ctx context.Context) bool {
 	return p.confirm(ctx) == nil
 }
 
-// HearsNothing is the answer of a node that cannot know whether its catalog is the newest.
+// HearsNothing returns the error for a node that cannot confirm its catalog.
 func (e *Core) HearsNothing(c *Call) error {
 	if e.Condition.IsRemoved() {
 		return Replication(c, raftstore.ErrRemoved)
@@ -55,13 +54,13 @@ func (e *Core) HearsNothing(c *Call) error {
 	return Fail(c, wire.KeyUnavailable, "This node has lost contact with the other nodes")
 }
 
-// Follow keeps the confirmation young, so that hardly a request has to ask.
+// Follow confirms periodically, so that requests rarely have to.
 func (p *CatalogProof) Follow(ctx context.Context) {
 	t := time.NewTicker(catalogProofEvery)
 	defer t.Stop()
 	for {
 		once, cancel := context.WithTimeout(ctx, catalogProofWait)
-		_ = p.confirm(once) // the next request asks, and says so
+		_ = p.confirm(once) // the next request retries and reports the error
 		cancel()
 		select {
 		case <-ctx.Done():

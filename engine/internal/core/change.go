@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Change replicates one catalog command. With an outcome other than OK the
-// reply says why; the error is the log's, or that of a command that cannot be.
+// Change replicates a catalog command. An outcome other than OK is returned both in the reply and
+// as an error.
 func (e *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
 	cmd, err := catalog.Encode(h, b)
 	if err != nil {
@@ -41,28 +41,27 @@ func (e *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (ca
 	return r, nil
 }
 
-// Refusal is an outcome of a machine as an error, for callers inside the engine.
+// Refusal wraps a state machine outcome as an internal error.
 type Refusal struct{ Outcome coupon.Outcome }
 
 func (r *Refusal) Error() string { return fmt.Sprintf("refused: %s", r.Outcome) }
 
-// IsDuplicate reports that the catalog has refused a name which is taken.
+// IsDuplicate reports whether err is a DuplicateFound outcome.
 func IsDuplicate(err error) bool {
 	r := (*Refusal)(nil)
 	return errors.As(err, &r) && r.Outcome == coupon.DuplicateFound
 }
 
-// NotAfter bounds the time in which a command made now may take effect (P5). It
-// is ahead of both clocks: after a jump of one of them commands would otherwise
-// all be too late.
+// NotAfter returns the deadline for a new command (P5). It uses the later of wall and replicated
+// time, so that a clock jump cannot expire every command.
 func (e *Core) NotAfter() int64 { return e.notAfterOn(e.CatLog.LastStamp()) }
 
 func (e *Core) notAfterOn(last int64) int64 {
 	return max(e.Clock.UnixMilli(), last) + coupon.CommandMillisMax
 }
 
-// ChangeCatalog replicates a catalog command of a caller under the caller's key.
-// req is the request that the fingerprint covers.
+// ChangeCatalog authorizes and replicates a catalog command under the caller's idempotency key. The
+// fingerprint covers req.
 func (e *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req any, body catalog.Body) (catalog.Reply, error) {
 	if err := e.MayChange(c); err != nil {
 		return catalog.Reply{}, err
@@ -70,7 +69,7 @@ func (e *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req any
 	if err := e.Allows(c, body); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := e.Releases(c, body); err != nil { // the first attempt may have done it
+	if err := e.Releases(c, body); err != nil { // an earlier attempt may have succeeded
 		reply, err := e.InsteadOf(ctx, err, c, op, req, body)
 		if err == nil {
 			Proof(&c.Caller).Release = &Release{Met: true}
@@ -89,9 +88,8 @@ func (e *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req any
 	return reply, nil
 }
 
-// CatalogHeader is who a change of the catalog is: the caller's key, and the
-// fingerprint of req. What req names it names in the caller's words: what those
-// mean today may be another thing than at the first attempt.
+// CatalogHeader returns a header with the caller's key and the fingerprint of req. req must hold
+// references as sent, since they may resolve differently on a retry.
 func (e *Core) CatalogHeader(c *Call, op Operation, req any) (catalog.Header, error) {
 	said, err := json.Marshal(req)
 	if err != nil {
@@ -120,9 +118,8 @@ func CatalogError(c *Call, err error) error {
 	return Replication(c, err)
 }
 
-// InsteadOf returns the outcome that the catalog keeps for the caller's key, or the
-// refusal when there is none. The read index makes the view at least as new as the state
-// that the refusal was found in.
+// InsteadOf returns the stored outcome for the caller's key, or else the given error. A read index
+// makes the lookup at least as recent as the state that caused the error.
 func (e *Core) InsteadOf(ctx context.Context, refusal error, c *Call, op Operation, req any, body catalog.Body) (catalog.Reply, error) {
 	if c.Key == "" {
 		return catalog.Reply{}, refusal
@@ -144,5 +141,5 @@ func (e *Core) InsteadOf(ctx context.Context, refusal error, c *Call, op Operati
 	return reply, nil
 }
 
-// fingerprinted is a request whose fingerprint is made in a way of its own.
+// fingerprinted is a request with its own fingerprint version.
 type fingerprinted interface{ FingerprintVersion() uint8 }

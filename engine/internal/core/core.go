@@ -17,43 +17,43 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// Core is the state of an engine and the way to change it. New makes one; who opens the data
-// directory fills in the logs and the state machines behind them.
+// Core holds an engine's state and write paths. After New, the code that opens the data directory
+// sets the logs and state machines.
 type Core struct {
 	FS         vfs.FS
 	Log        *slog.Logger
 	Clock      clock.Clock
 	Secret     *coupon.Secret
-	Seldom     loglimit.Lines        // of the log, that would come again and again
-	Registerer prometheus.Registerer // of metrics; nil for nobody who reads them
-	Languages  languages.Set         // that the shop has added
+	Seldom     loglimit.Lines        // rate-limits repetitive log lines
+	Registerer prometheus.Registerer // nil disables metrics
+	Languages  languages.Set         // added by the shop
 
 	Host    *raftstore.Host
 	Catalog *catalog.Catalog
 	CatLog  *raftstore.Group[catalog.Reply]
 	Shards  []*ShardGroup
 	upgrade atomic.Pointer[UpgradeRecord] // nil while another node may still write it
-	Applied Signal                        // rings after every entry of a shard
-	Proof   *CatalogProof                 // nil on a node that is alone
+	Applied Signal                        // notified after every shard entry
+	Proof   *CatalogProof                 // nil on a standalone node
 	Gate    gate
 
-	Alone     bool   // there is no other node, and cannot be
-	Supports  uint32 // the newest version of the log that this node follows
+	Alone     bool   // the node cannot have peers
+	Supports  uint32 // highest log version supported
 	Condition condition
-	Leaving   atomic.Bool // since the stop began: the node is not ready
-	Draining  atomic.Bool // and takes nothing new
+	Leaving   atomic.Bool // shutdown has begun; the node is not ready
+	Draining  atomic.Bool // new work is rejected
 
 	// ArchiveAboveBytes overrides the threshold of early archiving in tests; see UnderPressure.
 	ArchiveAboveBytes int64
 
-	// Allows is what a change of the catalog needs beside the role.
+	// Allows checks a catalog change's permissions beyond the role.
 	Allows func(c *Call, b catalog.Body) error
-	// Releases refuses one that needs a second person.
+	// Releases rejects a change that requires approval.
 	Releases func(c *Call, b catalog.Body) error
-	// Owed is what changes of the catalog may have left to do: called until it is done.
+	// Owed are called repeatedly to finish the follow-up work of catalog changes.
 	Owed []func(ctx context.Context)
 
-	Running context.Context // ends when the engine is closed
+	Running context.Context // cancelled when the engine closes
 	Stop    context.CancelFunc
 	Work    sync.WaitGroup
 
@@ -63,7 +63,7 @@ type Core struct {
 	spots spots
 }
 
-// New returns a core that has opened nothing yet.
+// New returns a Core without open logs.
 func New(fs vfs.FS, log *slog.Logger, c clock.Clock, reg prometheus.Registerer) *Core {
 	running, stop := context.WithCancel(context.Background())
 	return &Core{FS: fs, Log: log, Clock: c, Registerer: reg, Running: running, Stop: stop, kick: make(chan struct{}, 1)}

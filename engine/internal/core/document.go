@@ -12,23 +12,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Products, segments, promotion tiers and the like are documents of the catalog. What
-// creating, reading, changing and listing them have in common is written here once; the
-// file of a kind says what its content is.
+// Generic CRUD for catalog documents such as products, segments and promotion tiers.
 
-// DocumentKind is one kind for the functions below.
+// DocumentKind configures the generic operations for one kind of document.
 type DocumentKind struct {
 	Kind catalog.DocumentKind
 	Name string // in messages: "product"
 	Op   Operation
-	// Invalid is the error key of a bad one.
+	// Invalid is the error key for an invalid document.
 	Invalid string
-	// Fence says whose redemptions must not overtake a change.
+	// Fence selects the redemptions that must observe a change.
 	Fence catalog.FenceScope
 }
 
-// CreateDocument stores a new document. When it returns, every redemption that the fence is
-// about follows it (P7). said is the request, by which a retry is known.
+// CreateDocument stores a new document and raises its fence (P7). The request is fingerprinted to
+// recognize retries.
 func (e *Core) CreateDocument(ctx context.Context, c *Call, k DocumentKind, said any, body *catalog.PutDocument) (*catalog.Document, error) {
 	if err := e.Admit(ctx, c, RoleUser); err != nil {
 		return nil, err
@@ -51,8 +49,7 @@ func (e *Core) PutDocument(ctx context.Context, c *Call, k DocumentKind, said an
 	return e.DocumentOf(ctx, c, k, body.Key, &reply, err)
 }
 
-// DocumentOf is what a change has made, once every redemption that its fence is about follows
-// it.
+// DocumentOf raises the reply's fence and returns the resulting document.
 func (e *Core) DocumentOf(ctx context.Context, c *Call, k DocumentKind, key string, reply *catalog.Reply, err error) (*catalog.Document, error) {
 	if IsKey(err, wire.KeyDuplicateFound) {
 		return nil, Refused(c, coupon.DuplicateFound, "The "+k.Name+" "+key+" already exists")
@@ -86,8 +83,7 @@ func (e *Core) FindDocument(ctx context.Context, c *Call, k DocumentKind, ref, r
 	return d, nil
 }
 
-// EditDocument replaces a document by what edit makes of it. edit runs again when somebody
-// else changed it meanwhile.
+// EditDocument replaces a document with the result of edit, which runs again on conflict.
 func (e *Core) EditDocument(ctx context.Context, c *Call, k DocumentKind, ref string, said any, edit func(*catalog.Document) (key string, body json.RawMessage, err error)) (*catalog.Document, error) {
 	named := struct {
 		Document string
@@ -99,13 +95,14 @@ func (e *Core) EditDocument(ctx context.Context, c *Call, k DocumentKind, ref st
 			return nil, err
 		}
 		body := &catalog.PutDocument{Document: old.Ordinal, Basis: old.Version}
-		if body.Key, body.Body, err = edit(old); err != nil { // the first attempt may have done it
+		// an earlier attempt may have succeeded
+		if body.Key, body.Body, err = edit(old); err != nil {
 			body.Project, body.Kind, body.Body = old.Project, old.Kind, old.Body
 			reply, refusal := e.InsteadOf(ctx, err, c, k.Op, named, body)
 			return e.DocumentOf(ctx, c, k, old.Key, &reply, refusal)
 		}
 		if c.Key == "" && body.Key == old.Key && bytes.Equal(body.Body, old.Body) {
-			return old, e.Raise(ctx, c, fenceOf(k, old)) // it is no newer than the caller's copy
+			return old, e.Raise(ctx, c, fenceOf(k, old)) // unchanged, so keep the version
 		}
 		d, err := e.PutDocument(ctx, c, k, named, body)
 		if !IsReevaluate(err) {
@@ -115,7 +112,7 @@ func (e *Core) EditDocument(ctx context.Context, c *Call, k DocumentKind, ref st
 	return nil, Fail(c, wire.KeyUnavailable, "The "+k.Name+" was modified concurrently; try again")
 }
 
-// fenceOf is what the last change of a document has raised, or is about to.
+// fenceOf returns the fence of a document's last change, which may still be pending.
 func fenceOf(k DocumentKind, d *catalog.Document) catalog.Fence {
 	if k.Fence == catalog.CampaignFence && d.Campaign != 0 {
 		return catalog.Fence{Scope: k.Fence, Ordinal: d.Campaign, Index: d.Version}
@@ -126,7 +123,7 @@ func fenceOf(k DocumentKind, d *catalog.Document) catalog.Fence {
 	return catalog.Fence{Scope: catalog.ProjectFence, Ordinal: d.Project, Index: d.Version}
 }
 
-// DeleteDocument deletes a document with all that belong to it.
+// DeleteDocument deletes a document and its descendants.
 func (e *Core) DeleteDocument(ctx context.Context, c *Call, k DocumentKind, ref string) error {
 	d, err := e.FindDocument(ctx, c, k, ref, RoleUser)
 	if err != nil {
@@ -143,13 +140,13 @@ func (e *Core) DeleteDocument(ctx context.Context, c *Call, k DocumentKind, ref 
 	return e.Raise(ctx, c, reply.Fence)
 }
 
-// DocumentCache keeps what was decoded of documents of one kind.
+// DocumentCache caches decoded documents of one kind.
 type DocumentCache[T any] struct {
 	Decoded[catalog.Document, T]
 }
 
-// Of decodes the content of a document. False: a later version wrote it, and it cannot be
-// read here.
+// Of returns the decoded body. It returns false if d is nil or was written by an incompatible later
+// version.
 func (k *DocumentCache[T]) Of(d *catalog.Document) (*T, bool) {
 	if d == nil {
 		return nil, false
@@ -160,13 +157,12 @@ func (k *DocumentCache[T]) Of(d *catalog.Document) (*T, bool) {
 	})
 }
 
-// EditAttemptsMax is attemptsMax for the profile of a customer, a campaign and the metadata
-// of a code, each of which one change writes at a time. Of so many at once all are done.
+// EditAttemptsMax bounds optimistic retries on a customer profile, campaign or code metadata. That
+// many concurrent edits all succeed.
 const EditAttemptsMax = 100
 
-// Decoded keeps what was decoded of objects of the catalog. An object that changes is
-// another one, so nothing in it goes stale; what belongs to old objects goes when there is
-// too much.
+// Decoded caches values decoded from catalog objects. Objects are immutable, so entries never go
+// stale. The cache is cleared when full.
 type Decoded[O, T any] struct {
 	Most  int // 0 is decodedMax
 	mu    sync.RWMutex
@@ -176,7 +172,7 @@ type Decoded[O, T any] struct {
 // decodedMax bounds the cache: some hundred bytes each.
 const decodedMax = 10_000
 
-// Find returns what is known of an object, or decodes it. False: it cannot be decoded.
+// Find returns the cached value or decodes it. It returns false if decoding fails.
 func (k *Decoded[O, T]) Find(o *O, decode func() (T, error)) (*T, bool) {
 	k.mu.RLock()
 	known := k.known[o]
@@ -197,8 +193,8 @@ func (k *Decoded[O, T]) Find(o *O, decode func() (T, error)) (*T, bool) {
 	return &fresh, true
 }
 
-// PutOwn writes a document in which the server keeps something for itself. old is what it replaces, nil for none. If somebody
-// else has changed or made it meanwhile, the error is one that IsOvertaken knows.
+// PutOwn writes an internal document, replacing old if non-nil. IsOvertaken identifies a
+// conflicting write.
 func (e *Core) PutOwn(ctx context.Context, project uint32, kind catalog.DocumentKind, key string, old *catalog.Document, content any) error {
 	text, err := json.Marshal(content)
 	if err != nil {
@@ -212,5 +208,5 @@ func (e *Core) PutOwn(ctx context.Context, project uint32, kind catalog.Document
 	return err
 }
 
-// IsOvertaken reports that somebody else has written a document first.
+// IsOvertaken reports whether err was caused by a concurrent write to the document.
 func IsOvertaken(err error) bool { return IsReevaluate(err) || IsKey(err, wire.KeyDuplicateFound) }

@@ -10,25 +10,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Fail builds the answer for an error key.
+// Fail returns the API error for an error key.
 func Fail(c *Call, key, details string) *wire.Error {
 	e := wire.NewError(key, details)
 	e.RequestID = c.RequestID
 	return &e
 }
 
-// helpSeconds is longer than clients try: whoever is called needs more.
+// helpSeconds exceeds the clients' retry period, since an operator needs longer.
 const helpSeconds = 60
 
-// UntilHelped is for what the server cannot do before an operator has done something.
+// UntilHelped returns an unavailable error for a condition that requires an operator.
 func UntilHelped(c *Call, details string) *wire.Error {
 	e := Fail(c, wire.KeyUnavailable, details)
 	e.RetryAfter = helpSeconds
 	return e
 }
 
-// Field is Fail with the path of the offending field. Details that begin with a small letter
-// go on from the name of the field.
+// Field is Fail with a field path. Details starting in lower case are prefixed with the field name.
 func Field(c *Call, key, field, details string) *wire.Error {
 	e := Fail(c, key, wire.AfterField(field, details))
 	e.Field = field
@@ -39,26 +38,25 @@ func NamesNothing(c *Call) *wire.Error {
 	return Field(c, wire.KeyInvalidPayload, "redeemables", "must specify a voucher")
 }
 
-// Missing says that something which the request names does not exist.
+// Missing returns a not-found error for a requested resource.
 func Missing(c *Call, kind, id string) *wire.Error {
 	e := Fail(c, wire.KeyNotFound, "Cannot find "+kind+" with id "+id)
 	e.ResourceID, e.ResourceType = id, kind
 	return e
 }
 
-// MissingRef is Missing for something referred to in a body.
+// MissingRef returns a not-found error for a reference in a request body.
 func MissingRef(c *Call, kind, id, field string) *wire.Error {
 	e := Fail(c, wire.KeyResourceNotFound, "Cannot find "+kind+" with id "+id)
 	e.ResourceID, e.ResourceType, e.Field = id, kind, field
 	return e
 }
 
-// Refused turns an outcome of a machine into the answer.
+// Refused converts a state machine outcome to an API error.
 func Refused(c *Call, o coupon.Outcome, details string) *wire.Error {
 	key := o.Key()
 	if o.Internal() || key == "" {
-		// The engine asks again for these; one that is still here after the last
-		// attempt was not done.
+		// Internal outcomes get here only when retries are exhausted. Nothing was applied.
 		return Fail(c, wire.KeyUnavailable, details)
 	}
 	if o == coupon.DuplicateFound && details == "" {
@@ -67,7 +65,7 @@ func Refused(c *Call, o coupon.Outcome, details string) *wire.Error {
 	return Fail(c, key, details)
 }
 
-// Replication turns an error of the log into the answer of its family (P5).
+// Replication converts a log error to an API error (P5).
 func Replication(c *Call, err error) *wire.Error {
 	switch {
 	case raftstore.IsUnknown(err):
@@ -89,7 +87,7 @@ func Replication(c *Call, err error) *wire.Error {
 	}
 }
 
-// AsWire returns err as the *wire.Error that every method promises.
+// AsWire converts err to a *wire.Error.
 func AsWire(c *Call, err error) *wire.Error {
 	var e *wire.Error
 	if errors.As(err, &e) {
@@ -107,8 +105,7 @@ func AsWire(c *Call, err error) *wire.Error {
 	return Fail(c, wire.KeyInternalError, withoutPaths(err))
 }
 
-// changedError says that a command was evaluated for a version that is gone: who can,
-// evaluates again. Everybody else passes on what it wraps.
+// changedError signals a version conflict. Callers either reevaluate or return the wrapped error.
 type changedError struct{ told *wire.Error }
 
 func (e *changedError) Error() string { return e.told.Error() }
@@ -123,7 +120,7 @@ func IsReevaluate(err error) bool {
 	return errors.As(err, &e)
 }
 
-// IsKey reports an error with one of the keys of package wire.
+// IsKey reports whether err is a *wire.Error with the key.
 func IsKey(err error, key string) bool {
 	var e *wire.Error
 	return errors.As(err, &e) && e.Key == key
@@ -136,8 +133,7 @@ func CheckBytes(c *Call, key, field string, n, most int) error {
 	return Field(c, key, field, fmt.Sprintf("is %d bytes; the limit is %d", n, most))
 }
 
-// withoutPaths is what an answer may say of a failed file operation: where the server
-// keeps its files is nobody's business.
+// withoutPaths returns the error text with file paths redacted.
 func withoutPaths(err error) string {
 	var path *fs.PathError
 	if errors.As(err, &path) {
@@ -146,5 +142,5 @@ func withoutPaths(err error) string {
 	return err.Error()
 }
 
-// ErrTried ends a change of a dry run where it would be written.
+// ErrTried stops a dry run at the point where it would write.
 var ErrTried = errors.New("a dry run writes nothing")

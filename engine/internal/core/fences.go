@@ -10,14 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Fences (P7). A change that redemptions must not overtake commits in the
-// catalog, then raises a fence in every shard, and only then is acknowledged.
-// The raise that is owed is catalog state: whoever leads the catalog drives it,
-// also after a crash between the two.
+// A fenced change (P7) commits in the catalog, raises a fence in every shard, and only then is
+// acknowledged. Pending fences are catalog state, so the catalog leader completes them after a
+// crash.
 
-// Raise brings a fence to every shard, then tells the catalog that it is done.
-// An error leaves the raise pending, and the outcome of the change unknown to
-// the caller until it was driven.
+// Raise raises f on every shard and marks it done. On error, the fence remains pending and the
+// change's outcome is reported as unknown.
 func (e *Core) Raise(ctx context.Context, c *Call, f catalog.Fence) error {
 	if f.Scope == catalog.NoFence {
 		return nil
@@ -28,7 +26,7 @@ func (e *Core) Raise(ctx context.Context, c *Call, f catalog.Fence) error {
 	}
 	_, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, &catalog.FenceDone{Fence: f})
 	if err != nil {
-		e.KickFences() // every shard has it; the note follows
+		e.KickFences() // the shards are fenced; FenceDone is retried
 	}
 	return nil
 }
@@ -41,7 +39,7 @@ func (e *Core) RaiseShards(ctx context.Context, c *Call, f catalog.Fence) error 
 	q := shard.Fence{Scope: scope, Ordinal: f.Ordinal, Index: f.Index}
 	if f.Scope == catalog.CampaignFence {
 		if m := e.Catalog.View().Campaign(f.Ordinal); m != nil && m.Terms != 0 {
-			// They are those of its version, which may be newer than the fence that is owed.
+			// The terms belong to the current version, which may be newer than f.
 			q.Index = max(q.Index, m.Version)
 			q.Terms, q.Limit, q.PerCustomer, q.Gift = true, m.Voucher.Quantity, m.Voucher.PerCustomer, m.Voucher.GiftAmount
 		}
@@ -54,8 +52,8 @@ func (e *Core) RaiseShards(ctx context.Context, c *Call, f catalog.Fence) error 
 	return nil
 }
 
-// raiseShard raises one shard's fence. A shard that never heard of the campaign
-// is introduced to it first, or its first code would find the fence of its creation.
+// raiseShard registers the campaign first if necessary. Otherwise its first code would see only the
+// fence of its creation.
 func (e *Core) raiseShard(ctx context.Context, c *Call, g *ShardGroup, q *shard.Fence) error {
 	for range 2 {
 		cmd := shard.AppendFence(e.Command(c, shard.KindFence, FirstSlot(g.Index, len(e.Shards)), Identity{}, q.Index), q)
@@ -86,11 +84,10 @@ func (e *Core) KickFences() {
 	}
 }
 
-// fenceRetry is how long a raise that failed waits.
+// fenceRetry is the retry interval for pending fences.
 const fenceRetry = 200 * time.Millisecond
 
-// DriveFences finishes what a crash or a failed shard left behind: raises, and what is owed
-// beside them.
+// DriveFences retries pending fences and follow-up work until ctx is done.
 func (e *Core) DriveFences(ctx context.Context) {
 	c := Call{}
 	t := time.NewTicker(fenceRetry)
@@ -113,7 +110,7 @@ func (e *Core) DriveFences(ctx context.Context) {
 	}
 }
 
-// Introduce makes a campaign known to a shard, before its first code.
+// Introduce registers a campaign with a shard, which must precede its first code.
 func (e *Core) Introduce(ctx context.Context, c *Call, g *ShardGroup, campaign *catalog.Campaign) error {
 	q := shard.Campaign{Ordinal: campaign.Ordinal, Project: campaign.Project, CreatedIndex: campaign.CreatedIndex,
 		Limit: campaign.Voucher.Quantity, PerCustomer: campaign.Voucher.PerCustomer,
@@ -135,8 +132,8 @@ func (e *Core) Introduce(ctx context.Context, c *Call, g *ShardGroup, campaign *
 	return nil
 }
 
-// CampaignSlot is the slot that a campaign's records in a shard belong to: the
-// campaign's own where the shard owns it, else the shard's first.
+// CampaignSlot returns the slot for a campaign's records: its hash slot if g owns that, otherwise
+// g's first.
 func (e *Core) CampaignSlot(g *ShardGroup, campaign *catalog.Campaign) uint16 {
 	p := e.Catalog.View().Project(campaign.Project)
 	own := e.Secret.Hash(p.ID, coupon.DomainCampaign, []byte(campaign.ID)).Slot()

@@ -8,10 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Each of several logs puts keys and names on slots of its own. When a restore has made one log of them, these lie where they
-// were put, and nothing is added there: who looks for one asks those slots first.
+// With several logs, each stored keys and names in its own slots. After a restore joins the logs,
+// those entries remain in place, so lookups check the former slots first. New entries never go
+// there.
 
-// SlotIn is a slot of a group, for what lies there only because something else does.
+// SlotIn maps a hash to one of g's slots, for data that must be colocated in g.
 func (e *Core) SlotIn(g *ShardGroup, of uint64) uint16 { return slotOfLog(g.Index, len(e.Shards), of) }
 
 func slotOfLog(log, logs int, of uint64) uint16 {
@@ -19,7 +20,7 @@ func slotOfLog(log, logs int, of uint64) uint16 {
 	return first + uint16(of%uint64(next-first))
 }
 
-// FormerSlots are those that SlotIn gave in the logs which were joined; none in a directory that never had several.
+// FormerSlots returns the result of SlotIn for each joined log, if any.
 func (e *Core) FormerSlots(of uint64) (slots []uint16) {
 	logs := int(e.Catalog.View().Cluster().FormerShards)
 	for log := range logs {
@@ -28,7 +29,7 @@ func (e *Core) FormerSlots(of uint64) (slots []uint16) {
 	return slots
 }
 
-// FormerSlot is the one of them that has something, or else the slot for what is new.
+// FormerSlot returns the first former slot that satisfies has, or otherwise.
 func (e *Core) FormerSlot(of uint64, has func(slot uint16) bool, otherwise uint16) uint16 {
 	slots := e.FormerSlots(of)
 	if i := slices.IndexFunc(slots, has); i >= 0 {
@@ -48,22 +49,22 @@ func (e *Core) ReceiptSlot(g *ShardGroup, of uint64, k shard.KeyRef) (uint16, er
 	return k.Slot, nil
 }
 
-// HadSeveralLogs reports a directory that has several logs, or had.
+// HadSeveralLogs reports whether the directory has ever had several logs.
 func (e *Core) HadSeveralLogs() bool {
 	return len(e.Shards) > 1 || e.Catalog.View().Cluster().FormerShards > 0
 }
 
-// Sequences tells what became of the records of logs that are joined: see shard.Joining.
+// Sequences maps old record sequences to joined ones; see shard.Joining.
 type Sequences interface {
 	Seq(log int, seq uint64) uint64
 	After(read []uint64) uint64
 }
 
-// Renumber is how a part keeps its documents true when logs are joined. It returns another body for one that names
-// records, and nil for all others.
+// Renumber returns a document's body with its record sequences updated after a join, or nil if it
+// has none.
 type Renumber func(d *catalog.Document, now Sequences) (json.RawMessage, error)
 
-// Renumbered is for a Renumber: the body of a document, with its content changed.
+// Renumbered decodes, changes and re-encodes a document's body, for use in a Renumber.
 func Renumbered[T any](d *catalog.Document, change func(content *T)) (json.RawMessage, error) {
 	content := new(T)
 	if err := json.Unmarshal(d.Body, content); err != nil {

@@ -10,8 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Identity is who a change is to the machines: the hash of its key and the
-// fingerprint of its request (P3).
+// Identity is a change's idempotency key hash and request fingerprint (P3).
 type Identity struct {
 	Key         coupon.Hash
 	Flags       uint16
@@ -22,7 +21,7 @@ type Identity struct {
 const (
 	SourceTracking    = "tracking_id"
 	SourceOrderSource = "order.source_id"
-	SourceOrder       = "order" // the same, under whatever key
+	SourceOrder       = "order" // like SourceOrderSource, even with an explicit key
 )
 
 // Operation is the first part of a key's scope. The bytes are hashed into every
@@ -43,7 +42,7 @@ const (
 	OpPatch    Operation = 11 // of a customer
 	OpForget   Operation = 12
 	OpMerge    Operation = 13 // of customers
-	OpReturn   Operation = 14 // of goods
+	OpReturn   Operation = 14 // of items
 	OpRule     Operation = 15
 
 	OpProduct    Operation = 16
@@ -58,10 +57,10 @@ const (
 	OpReferral   Operation = 31
 	OpExport     Operation = 40
 	OpBackup     Operation = 50
-	OpReferee    Operation = 51 // who was brought by a referral code
+	OpReferee    Operation = 51 // a referred customer
 
 	OpEarningRule Operation = 42
-	OpEarnings    Operation = 43 // how far orders were looked at
+	OpEarnings    Operation = 43 // order scan progress
 	OpEarn        Operation = 44 // points of an order
 	OpReward      Operation = 45
 	OpAssign      Operation = 46 // a reward to a program
@@ -80,7 +79,7 @@ const (
 	OpSource       Operation = 63 // a queue that messages come from
 	opMessage      Operation = 64
 	OpDeadLetter   Operation = 65
-	opDue          Operation = 66 // what the server does by itself
+	opDue          Operation = 66 // scheduled tasks
 	opOwnDocument  Operation = 67
 	OpAutomations  Operation = 68
 	OpLoyaltyTier  Operation = 75
@@ -101,11 +100,11 @@ func (e *Core) KeyHash(project uint32, op Operation, key string) coupon.Hash {
 	return e.Secret.KeyHash(append(b, key...))
 }
 
-// Mint makes a key for a caller who gave none, so that an ambiguous entry can be
-// proposed again under the same identity. It need not be secret.
+// Mint generates a key for a request without one, so that a command with an unknown outcome can be
+// retried. It need not be secret.
 func Mint() coupon.Hash { return coupon.Hash{Hi: rand.Uint64(), Lo: rand.Uint64() | 1} }
 
-// Identify gives a change its identity: the caller's key, or a minted one.
+// Identify returns an Identity with the caller's key or a generated one.
 func (e *Core) Identify(c *Call, op Operation, fingerprint uint64) Identity {
 	if c.Key != "" {
 		return Identity{Key: e.KeyHash(c.Caller.Project, op, c.Key), Fingerprint: fingerprint}
@@ -113,8 +112,7 @@ func (e *Core) Identify(c *Call, op Operation, fingerprint uint64) Identity {
 	return Identity{Key: Mint(), Flags: shard.FlagMinted, Fingerprint: fingerprint}
 }
 
-// FingerprintOf is the fingerprint of any other change, over the parts that make
-// the request what it is.
+// FingerprintOf returns the fingerprint of an operation and the significant parts of its request.
 func (e *Core) FingerprintOf(op Operation, parts ...[]byte) uint64 {
 	f := e.Secret.NewFingerprinter(nil)
 	f.AddInt(int64(op))
@@ -130,8 +128,7 @@ func (e *Core) Command(c *Call, kind shard.Kind, slot uint16, id Identity, catal
 	return StartCommand(&h)
 }
 
-// Header is that of a command which holds at any time and for any version of what
-// it is about.
+// Header returns a command header without a validity interval or basis.
 func (e *Core) Header(c *Call, kind shard.Kind, slot uint16, id Identity, catalogIndex uint64) shard.Header {
 	flags := id.Flags
 	var at shard.Spot
@@ -139,8 +136,9 @@ func (e *Core) Header(c *Call, kind shard.Kind, slot uint16, id Identity, catalo
 	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
 		flags |= shard.FlagShown
 		fallthrough
-	case shard.KindSale: // a redemption has found its spot before
-		at, _ = e.SpotOf(c, e.Catalog.View()) // Admit has refused a wrong name, and a closed till still gives back
+	case shard.KindSale: // redemptions resolve their location earlier
+		// Admit rejected invalid stores, and a closed register may still refund
+		at, _ = e.SpotOf(c, e.Catalog.View())
 	case shard.KindCreate, shard.KindImport:
 		flags |= shard.FlagFree
 	}
@@ -157,7 +155,7 @@ func StartCommand(h *shard.Header) []byte {
 	return shard.AppendHeader(make([]byte, 0, shard.HeaderBytes+256), h)
 }
 
-// Version is the rule of the fingerprint.
+// Version returns the fingerprint version.
 func (id *Identity) Version() uint8 {
 	switch {
 	case id.ByOrder() && !id.IsKeyed():
@@ -168,19 +166,19 @@ func (id *Identity) Version() uint8 {
 	return coupon.FingerprintVersion
 }
 
-// IsKeyed reports a request with a key of its own, or with none that would know it again.
+// IsKeyed reports whether the key is explicit or generated, rather than derived from the body.
 func (id *Identity) IsKeyed() bool { return id.Flags&shard.FlagDerived == 0 }
 
-// ByOrder reports a request of which only what makes a paid order the same is compared.
+// ByOrder reports whether the request uses an order fingerprint.
 func (id *Identity) ByOrder() bool { return id.Flags&shard.FlagOrder != 0 }
 
-// OrderKey is the key of a redemption that is known by the shop's number of its order.
+// OrderKey returns the idempotency key derived from an order's source ID.
 func (e *Core) OrderKey(project uint32, source string) coupon.Hash {
 	return e.KeyHash(project, OpRedeem, "\x00"+SourceOrderSource+"\x00"+source)
 }
 
-// TracesOf are the ways by which the history finds a record. A redemption that is known by
-// its order is found as if that were its key.
+// TracesOf returns a record's history index keys. A redemption with an order source ID is also
+// indexed under its OrderKey.
 func (e *Core) TracesOf(b []byte) (t shard.Traces, traces [2]uint64, err error) {
 	t = shard.TracesOf(b)
 	traces = [2]uint64{t.Receipt, t.Back}

@@ -5,33 +5,35 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Message is a message of a queue that a call carries out. What the call changes first is written together
-// with it, in one command, so the message is known from then on (shard/apply_message.go).
+// Message is the queue message that a call processes. It is recorded atomically with the call's
+// first change (shard/apply_message.go).
 type Message struct {
 	Key         coupon.Hash
-	Fingerprint uint64 // of what it says
-	// By is the kind of command that carries out a message which the server gives itself, and Answer what its record says.
+	Fingerprint uint64 // of the content
+	// For an internal message, ~ is the kind of command that records it, and Answer holds the
+	// record's details.
 	By     shard.Kind
 	Answer []byte
 }
 
-// OwnMessage is one that the server gives itself, to do something once. No message of a queue has its name.
+// OwnMessage returns an internal message for running a task once. It cannot collide with queue
+// messages.
 func (e *Core) OwnMessage(project uint32, name string) *Message {
 	return &Message{Key: e.KeyHash(project, opDue, name)}
 }
 
-// MessageOf is the message that a project knows by a name.
+// MessageOf returns the queue message with the given name and content.
 func (e *Core) MessageOf(project uint32, name string, said []byte) *Message {
 	return &Message{Key: e.KeyHash(project, opMessage, name), Fingerprint: e.FingerprintOf(opMessage, said)}
 }
 
-// For is the message as the log of a group has it.
+// For returns the envelope of m for g's log.
 func (m *Message) For(e *Core, g *ShardGroup, project uint32) *shard.Message {
 	return &shard.Message{Project: project, Slot: e.SlotIn(g, m.Key.Hi), Key: m.Key, Fingerprint: m.Fingerprint, Answer: m.Answer}
 }
 
-// carriedOut is the message that a command of a kind carries out; nil for none. What has to be there before it, such as a
-// campaign in its shard, carries out nothing.
+// carriedOut returns the message to record with a command, or nil. Preparatory commands, such as
+// registering a campaign, get none.
 func (e *Core) carriedOut(c *Call, kind shard.Kind, slot uint16) *shard.Message {
 	m := c.Caller.proven.Message
 	if m == nil || !m.isCarriedOutBy(kind) {
@@ -51,7 +53,7 @@ func (m *Message) isCarriedOutBy(kind shard.Kind) bool {
 	return false
 }
 
-// WithoutMessage is the call for what comes before the change that it is for.
+// WithoutMessage returns c without its message, for preparatory changes.
 func WithoutMessage(c *Call) *Call {
 	if c.Caller.proven.Message == nil {
 		return c

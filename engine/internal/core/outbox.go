@@ -9,29 +9,28 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// What goes to servers of others, such as mails and events, waits in the catalog, and is tried again for a while.
+// Outbound emails and events are queued in the catalog and retried with backoff.
 
 const (
-	// SendGrace is for what is on its way when this node stops to lead, or ends.
+	// SendGrace is the grace period for in-flight deliveries on shutdown or loss of leadership.
 	SendGrace = 5 * time.Second
-	// SentWrite bounds the writing down of what became of it: what fails is tried again.
+	// SentWrite bounds recording a delivery result. On failure the delivery is retried.
 	SentWrite = 10 * time.Second
-	// sendPauseFirst is tripled with each try, up to sendPauseMost.
-	sendPauseFirst = 5 * time.Second
-	sendPauseMost  = time.Hour
-	// sendErrorBytesMax is enough for what such a server says.
+	// sendPauseFirst triples with each attempt, up to sendPauseMost.
+	sendPauseFirst    = 5 * time.Second
+	sendPauseMost     = time.Hour
 	sendErrorBytesMax = 500
 )
 
-// Letter is a mail that follows from something that the server has done.
+// Letter is an email triggered by a server action.
 type Letter struct {
 	To, Template, Language string
 	Values                 map[string]string
-	// Customer is whose texts it has: it ends when she is erased.
+	// Customer owns the personal data. Erasing them cancels the email.
 	Customer coupon.ID
 }
 
-// SendPause follows a number of tries.
+// SendPause returns the backoff after the given number of attempts.
 func SendPause(tries int) time.Duration {
 	pause := sendPauseFirst
 	for ; tries > 1 && pause < sendPauseMost; tries-- {
@@ -40,7 +39,7 @@ func SendPause(tries int) time.Duration {
 	return min(pause, sendPauseMost)
 }
 
-// SendError is what is kept of the words of such a server.
+// SendError truncates and sanitizes a remote error for storage.
 func SendError(text string) string {
 	if len(text) > sendErrorBytesMax {
 		text = text[:sendErrorBytesMax]
@@ -48,7 +47,7 @@ func SendError(text string) string {
 	return strings.ToValidUTF8(text, "")
 }
 
-// ChangeSent does not ask whether this node is leaving, or short of disk: what was sent and stays would be
+// ChangeSent records a delivery even while draining or low on disk, since it would otherwise be
 // sent again.
 func (e *Core) ChangeSent(ctx context.Context, body catalog.Body) error {
 	ctx, cancel := context.WithTimeout(ctx, SentWrite)
@@ -57,7 +56,7 @@ func (e *Core) ChangeSent(ctx context.Context, body catalog.Body) error {
 	return err
 }
 
-// WarnSeldom logs a line of a sort now and then.
+// WarnSeldom logs a warning, rate-limited by category.
 func (e *Core) WarnSeldom(sort, text string, args ...any) {
 	if _, due := e.Seldom.Due(sort, time.Now()); due {
 		e.Log.Warn(text, args...)

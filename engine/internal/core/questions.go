@@ -1,27 +1,26 @@
 package core
 
-// What nodes ask each other with raftstore.Host.Ask and Fetch: the kinds of questions. A number
-// keeps its meaning, since nodes of two versions talk to each other during an upgrade. What
-// later versions add to a question or an answer stands behind what is there.
+// RPC kinds for raftstore.Host.Ask and Fetch. Nodes of different versions communicate during an
+// upgrade, so numbers never change meaning and new fields are only appended.
 const (
-	AskReport             = 1  // how a node is: Report
-	AskClusterChange      = 2  // of the leader of the catalog: ClusterChange
-	AskGroupChange        = 3  // of the leader of a group: groupChange
-	AskClock              = 10 // what time it is: milliseconds, 8 bytes
-	AskMemory             = 11 // whether the node has memory for a budget, 8 bytes; the answer is lacksMemory
-	AskGossip             = 12 // who guesses, as people/gossip.go has it
-	QuestionHistory       = 20 // Fetch: the history of a shard behind a record
-	QuestionWriteHistory  = 21 // Ask: how far the history is, which is to be written up to a record
+	AskReport             = 1  // node status: Report
+	AskClusterChange      = 2  // to the catalog leader: ClusterChange
+	AskGroupChange        = 3  // to a group's leader: groupChange
+	AskClock              = 10 // current time: milliseconds, 8 bytes
+	AskMemory             = 11 // whether a budget (8 bytes) fits; the response is lacksMemory
+	AskGossip             = 12 // brute-force protection state
+	QuestionHistory       = 20 // Fetch: a shard's history after a record
+	QuestionWriteHistory  = 21 // Ask: write the history up to a record and report progress
 	QuestionSpooled       = 22 // Fetch: bytes of a file in the spool
-	QuestionStanding      = 23 // Ask: how new a file in the spool is
-	QuestionKeep          = 24 // Ask: to copy a file of the spool
-	QuestionDrop          = 25 // Ask: to remove an upload
+	QuestionStanding      = 23 // Ask: freshness of a spool file
+	QuestionKeep          = 24 // Ask: copy a spool file
+	QuestionDrop          = 25 // Ask: remove an upload
 	QuestionExport        = 26 // Ask: the pieces of an export
 	QuestionPiece         = 27 // Fetch: bytes of a piece of an export
-	QuestionApplied       = 28 // Ask: how far a shard's log is applied
-	QuestionRefusals      = 40 // Ask: what a node refused lately, in JSON
-	QuestionRefusalCounts = 41 // Ask: how often, in JSON
-	QuestionPace          = 42 // Ask: how long redemptions take on a node, in JSON
-	AskMarkDigest         = 60 // digestQuestion: the index of the entry at which all nodes sum up a group
-	AskDigest             = 61 // digestQuestion: the digest there
+	QuestionApplied       = 28 // Ask: a shard's applied index
+	QuestionRefusals      = 40 // Ask: recent declines, in JSON
+	QuestionRefusalCounts = 41 // Ask: decline counts, in JSON
+	QuestionPace          = 42 // Ask: redemption latency, in JSON
+	AskMarkDigest         = 60 // index of the entry at which all nodes compute a group's digest
+	AskDigest             = 61 // the digest at that index
 )

@@ -2,45 +2,45 @@ package core
 
 import "github.com/scrip-engine/scrip/wire"
 
-// Need is a change as who releases it sees it. The rule is in offers/release.go, the requests in people/requests.go.
+// Need describes a change to its approver.
 type Need struct {
-	// Kind is empty where the project asks for nobody.
+	// Kind is empty if no approval is required.
 	wire.RequestSubject
-	// Basis tells the state that the change was made from, and what of the change cannot be shown, from any other.
+	// Basis fingerprints the underlying state and the parts of the change that cannot be displayed.
 	Basis string `json:"basis,omitempty"`
-	// Campaign is the ordinal of one that Basis is about, and Version what it was then.
+	// Campaign and Version identify the campaign state that Basis covers.
 	Campaign uint32 `json:"campaign,omitempty"`
 	Version  string `json:"version,omitempty"`
-	// ByJob: the change begins a job.
+	// ByJob reports whether the change starts a job.
 	ByJob bool `json:"by_job,omitempty"`
 }
 
-// Ask goes with a call whose caller wants to ask for a release, if it needs one.
+// Ask accompanies a call that requests approval if it is required.
 type Ask struct {
 	Reason string
-	// Again is how the call is made once more.
+	// Again is the call to replay once approved.
 	Again Repeat
 	need  *Need
 }
 
-// Repeat is a call of the API as it is kept until somebody releases it.
+// Repeat is an API call stored until it is approved.
 type Repeat struct {
-	Route  string            `json:"route"` // method and path, as in the description
+	Route  string            `json:"route"` // method and path, as in the API description
 	Params map[string]string `json:"params,omitempty"`
 	Query  string            `json:"query,omitempty"`
 	Body   string            `json:"body,omitempty"`
-	// Upload: the body was a file, and is not here.
+	// Upload means that the body was a file and is not stored.
 	Upload bool `json:"upload,omitempty"`
 }
 
-// Needs notes what a call has been refused for.
+// Needs records the change for which a call requires approval.
 func Needs(c *Call, n *Need) {
 	if c.Ask != nil {
 		c.Ask.need = n
 	}
 }
 
-// NeedOf is what Needs has noted; nil for nothing.
+// NeedOf returns the change for which a call requires approval, or nil.
 func NeedOf(c *Call) *Need {
 	if c.Ask == nil {
 		return nil
@@ -48,11 +48,11 @@ func NeedOf(c *Call) *Need {
 	return c.Ask.need
 }
 
-// Release goes with a call that a second person has released.
+// Release accompanies an approved call.
 type Release struct {
 	Shown *Need
-	// Met: the change that was shown has been found. What the call does after it is part of that.
+	// Met is set once the approved change is matched. It covers the rest of the call.
 	Met bool
-	// Request is the ordinal of a request whose file is sent again.
+	// Request is the ordinal of the approval request whose file is being uploaded again.
 	Request uint32
 }

@@ -9,8 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 )
 
-// TokenBytes: 256 random bits, so that a plain SHA-256 is a safe way to keep
-// them and cheap on every request.
+// TokenBytes gives 256 random bits, so storing a plain SHA-256 is both safe and fast.
 const TokenBytes = 32
 
 // RandomText is n random bytes as lower-case base32 without padding.
@@ -20,10 +19,10 @@ func RandomText(n int) string {
 	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(b))
 }
 
-// BearerSeconds is how long a bearer token lasts.
+// BearerSeconds is the lifetime of a bearer token.
 const BearerSeconds = 900
 
-// SignAnew puts a new key in force that signs bearer tokens.
+// SignAnew installs a new signing key for bearer tokens.
 func (e *Core) SignAnew(ctx context.Context, secretUntil int64) error {
 	body := &catalog.SetSigningKey{SecretUntil: secretUntil}
 	rand.Read(body.Key[:]) // never fails

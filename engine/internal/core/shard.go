@@ -17,26 +17,25 @@ type ShardGroup struct {
 	State *shard.Shard
 	Log   *shardLog
 	Bloom *bloomFilter
-	// History has what the shard has archived.
+	// History stores the shard's archived records.
 	History *history.Store
 	letGo   sync.Once
 
 	throttled atomic.Int32 // writes waiting for the archiver
 
-	Writing      sync.Mutex          // held by who writes the history
-	HistoryAsked atomic.Uint64       // how far the leader wants it to be written
-	CatchUp      func() error        // writes what was archived, up to now
+	Writing      sync.Mutex          // held while writing the history
+	HistoryAsked atomic.Uint64       // history sequence requested by the leader
+	CatchUp      func() error        // writes all archived records to the history
 	Show         func(*shard.Record) // see showTexts
 
 	Loading sync.Mutex // held while a snapshot is loaded
-	Read    bool       // somebody may read the state; guarded by loading
+	Read    bool       // readers may exist; guarded by Loading
 }
 
-// free gives the shard's memory back when the last request that still reads it
-// has let go: requests under way when Close ended have no other owner.
+// free frees the shard from a finalizer, because in-flight requests may still read it after Close.
 func (g *ShardGroup) free() { runtime.SetFinalizer(g.State, (*shard.Shard).Close) }
 
-// Release lets go of what Open took for the shard.
+// Release releases the shard's memory and history.
 func (g *ShardGroup) Release() (err error) {
 	if g.State != nil {
 		g.letGo.Do(g.free)
@@ -49,7 +48,7 @@ func (g *ShardGroup) Release() (err error) {
 	return err
 }
 
-// BeginReading is called before anybody reads the state: no snapshot is loaded from now on.
+// BeginReading must precede the first read. No snapshot is loaded afterward.
 func (g *ShardGroup) BeginReading() {
 	g.Loading.Lock()
 	defer g.Loading.Unlock()

@@ -5,16 +5,16 @@ import (
 	"sync/atomic"
 )
 
-// Signal tells any number of waiters that something was applied. When nobody
-// waits, a ring costs one atomic load, so Apply may ring it for every entry.
+// Signal broadcasts to any number of waiters. Without waiters a notification is one atomic load,
+// cheap enough for every applied entry.
 type Signal struct {
 	waiting atomic.Int32
 	mu      sync.Mutex
 	ch      chan struct{}
 }
 
-// Wait returns a channel that the next ring closes. Look after calling it, not
-// before. done must be called when the waiter has stopped.
+// Wait returns a channel closed by the next notification. Check the condition after calling it, and
+// call done when finished.
 func (s *Signal) Wait() (c <-chan struct{}, done func()) {
 	s.waiting.Add(1)
 	s.mu.Lock()

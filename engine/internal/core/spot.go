@@ -9,32 +9,32 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Where somebody is follows from who she is: a till lists its keys and its cashiers. Only who is at no till may name a branch.
+// A caller's location is the register that lists its key or cashier. Other callers may set the
+// branch header.
 
-// SpotContent is what the catalog keeps of a branch or a till; its source id is the document's key. Neither is ever
-// deleted, since records name them.
+// SpotContent is the body of a store or register document, whose key is the source ID. These
+// documents are never deleted, since records reference them.
 type SpotContent struct {
 	Name   string `json:"name"`
 	Closed bool   `json:"closed,omitempty"`
-	// Of a till, by their ids.
+	// Registers only.
 	Branch  string   `json:"branch_id,omitempty"`
 	Keys    []string `json:"key_ids,omitempty"`
 	Members []string `json:"member_ids,omitempty"`
 }
 
-// spots keeps what was read of branches and tills.
 type spots struct {
 	contents DocumentCache[SpotContent]
 	rosters  sync.Map // *roster by project
 }
 
-// roster has the till of each key and cashier of a project, in one state of the catalog.
+// roster maps a project's keys and cashiers to registers, at one catalog index.
 type roster struct {
 	index uint64
 	tills map[string]*catalog.Document
 }
 
-// SpotContent reads a branch or a till; nil has no name.
+// SpotContent decodes a store or register. A nil document yields empty content.
 func (e *Core) SpotContent(d *catalog.Document) *SpotContent {
 	if content, ok := e.spots.contents.Of(d); ok {
 		return content
@@ -42,7 +42,8 @@ func (e *Core) SpotContent(d *catalog.Document) *SpotContent {
 	return new(SpotContent)
 }
 
-// TillOf is the till that lists a key or a member by her id, or nil. Of two that were told so at once it is the later one.
+// TillOf returns the register that lists a key or member ID, or nil. The most recently updated one
+// wins.
 func (e *Core) TillOf(v catalog.View, project uint32, id string) *catalog.Document {
 	kept, _ := e.spots.rosters.Load(project)
 	r, ok := kept.(*roster)
@@ -64,7 +65,8 @@ func (e *Core) TillOf(v catalog.View, project uint32, id string) *catalog.Docume
 	return r.tills[id]
 }
 
-// SpotOf is where the caller is. With an error nothing may be redeemed or sold; the spot is still that of her till.
+// SpotOf returns the caller's location. An error forbids redeeming and selling, but the register's
+// location is still returned.
 func (e *Core) SpotOf(c *Call, v catalog.View) (at shard.Spot, err error) {
 	project := c.Caller.Project
 	if c.Branch == "" && v.CountDocuments(project, catalog.DocumentTill) == 0 || Proof(&c.Caller).By != 0 {
@@ -98,14 +100,13 @@ func (e *Core) SpotOf(c *Call, v catalog.View) (at shard.Spot, err error) {
 	return at, nil
 }
 
-// notHere refuses a caller for where she is, or says that she is.
 func notHere(c *Call, details string) error {
 	e := Fail(c, wire.KeyForbidden, details)
 	e.Field = "branch"
 	return e
 }
 
-// callerID is the id of the key, or of the member who has signed in; "" for others.
+// callerID returns the ID of the API key or signed-in member, or "".
 func callerID(c *Call, v catalog.View) string {
 	if k := v.Key(c.Caller.Key); k != nil {
 		return k.ID
@@ -118,7 +119,7 @@ func callerID(c *Call, v catalog.View) string {
 	return ""
 }
 
-// checkBranch refuses a branch that the caller names and may not.
+// checkBranch validates the store that the call specifies, if any.
 func (e *Core) checkBranch(c *Call) error {
 	if c.Branch == "" {
 		return nil

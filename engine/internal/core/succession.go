@@ -11,23 +11,22 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Much of what the leader of the catalog does for all is decided outside the shards, by what it has
-// read: which rows of an import fail, whether an order still earns its referrer a reward. Such a command
-// may come to its shard when another node leads and has decided otherwise. So it is only applied while
-// its leader was the newest:
+// The catalog leader makes some decisions outside the shards, such as which import rows fail or
+// whether an order earns a referral reward. Its commands could arrive after a new leader has
+// decided differently. Two rules prevent that:
 //
-//   - A new leader raises the fences of all projects to an entry of its own term before it reads
-//     anything. Commands that were built by an older catalog are answered coupon.Stale from then on.
-//   - Who has led builds none by a newer catalog: an entry of a later term is applied only after the
-//     term is known, and then IsFormer says so.
+//   - A new leader raises all project fences to an entry of its own term before reading anything.
+//     Commands built from an older catalog then get coupon.Stale.
+//   - A former leader cannot build commands from a newer catalog: it learns of a term before
+//     applying that term's entries, and IsFormer then fails.
 
-// succession is how far that has come. Its zero value is ready for use.
+// succession tracks the fencing of former leaders. The zero value is ready to use.
 type succession struct {
 	mu   sync.Mutex // held while fences are raised; guards term
-	term uint64     // in which they were
+	term uint64     // last term fenced
 }
 
-// succeed returns when nothing of an earlier leader can take effect any more. The error is ctx's.
+// succeed blocks until commands of former leaders can no longer apply, or ctx is done.
 func (e *Core) succeed(ctx context.Context) error {
 	s, term := &e.succession, raftstore.LedTerm(ctx)
 	s.mu.Lock()
@@ -76,8 +75,8 @@ func (e *Core) fenceAll(ctx context.Context) error {
 	return nil
 }
 
-// IsFormer returns an error if ctx is of work that this node did as the leader, and another one has
-// stood for election since. Whoever asks has built the command already.
+// IsFormer fails if ctx belongs to leader work of an earlier term. Call it after building the
+// command.
 func (e *Core) IsFormer(ctx context.Context) error {
 	if led := raftstore.LedTerm(ctx); led != 0 && led != e.CatLog.Term() {
 		return fmt.Errorf("%w any more", raftstore.ErrNotLeader)

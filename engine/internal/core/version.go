@@ -8,12 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// ErrOlderNodes: a command was not proposed, since a node that is not upgraded yet would stop at it.
+// ErrOlderNodes means that a command was not proposed because it would stop nodes that are not yet
+// upgraded.
 var ErrOlderNodes = fmt.Errorf("%w: older nodes of the cluster could not read it. When all nodes are upgraded, run: scrip cluster finalize", raftstore.ErrNotProposed)
 
-// VersionFor returns when the log may have commands that need this version: at once, but for the
-// first of them. In a cluster an operator says when, as there is no way back to an older program. A
-// node that is alone has nobody to wait for, but it may be the older one itself.
+// VersionFor ensures that the active log version is at least need. A single node raises it
+// automatically if it supports it. In a cluster an operator must, since it prevents downgrading.
 func (e *Core) VersionFor(ctx context.Context, need uint32) error {
 	if need <= e.CatLog.Status().ActiveVersion {
 		return nil
@@ -49,7 +49,7 @@ func (e *Core) HasVersion(ctx context.Context, c *Call, need uint32) (bool, erro
 	return true, nil
 }
 
-// Grouped is a group of the log, whatever it answers with.
+// Grouped is a Raft group with any reply type.
 type Grouped interface {
 	Leader() string
 	Status() raftstore.GroupStatus
@@ -62,7 +62,7 @@ type Grouped interface {
 	RaiseVersion(ctx context.Context, v uint32) error
 }
 
-// Groups are all groups, the catalog's first.
+// Groups returns all groups, the catalog's first.
 func (e *Core) Groups() []Grouped {
 	all := []Grouped{e.CatLog}
 	for _, g := range e.Shards {

@@ -4,13 +4,13 @@ import (
 	"context"
 )
 
-// GoWork runs f until Close.
+// GoWork runs f in a goroutine whose context is cancelled on Close.
 func (e *Core) GoWork(f func(ctx context.Context)) {
 	e.Work.Go(func() { f(e.Running) })
 }
 
-// LeaderWork runs f while this node leads the catalog, and again each time that it does. ctx ends
-// with that; f returns soon after. On a node that is alone it is GoWork.
+// LeaderWork runs f each time this node becomes catalog leader. f must return promptly when its
+// context is cancelled on loss of leadership. A standalone node uses GoWork.
 func (e *Core) LeaderWork(f func(ctx context.Context)) {
 	if e.IsAlone() {
 		e.GoWork(f)
@@ -25,7 +25,7 @@ func (e *Core) LeaderWork(f func(ctx context.Context)) {
 			if e.succeed(ctx) == nil {
 				f(ctx)
 			}
-			<-ctx.Done() // f may have nothing left to do
+			<-ctx.Done() // f may return early
 			end()
 		}
 	})

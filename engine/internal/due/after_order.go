@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// followPaid gives a code for each order that the shop has written down as paid, and that still is some days later. It reads
-// the journal by so many days behind its end, so nothing is kept for an order that waits.
+// followPaid issues a code for each order that is still paid after the configured delay. Its cursor
+// trails the journal by that delay, so waiting orders need no state.
 func (p *project) followPaid(ctx context.Context, a *automations) error {
 	on, ok := a.Kinds[wire.AutomationAfterOrder]
 	if !ok {

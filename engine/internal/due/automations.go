@@ -16,33 +16,33 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// automations is what the catalog keeps of what a project has switched on.
+// automations is a project's stored automation settings.
 type automations struct {
 	Consent  string `json:"consent,omitempty"`
 	AnHour   int64  `json:"messages_an_hour"`
 	Hour     int64  `json:"hour"`
 	Language string `json:"language"`
-	// Kinds are those that are on, by their names.
+	// Kinds holds the enabled automations by name.
 	Kinds map[string]wire.Automation `json:"kinds"`
 }
 
 var automationsKind = core.DocumentKind{Kind: catalog.DocumentAutomations, Name: "automations", Op: core.OpAutomations, Invalid: wire.KeyInvalidPayload}
 
 const (
-	// automationsKey names the one document of a project.
 	automationsKey = "automations"
-	// anHourMax is some thirty a second, each of which is two writes to the disk.
+	// anHourMax is about thirty messages a second, at two disk writes each.
 	anHourMax = 100_000
 	// daysMax is ten years.
 	daysMax = 3650
 )
 
-// newAutomations has nothing switched on. A mistake reaches a thousand customers before the hour is over.
+// newAutomations returns the defaults: nothing enabled, and a rate limit that contains mistakes.
 func newAutomations() *automations {
 	return &automations{AnHour: 1000, Hour: 9, Language: mails.English, Kinds: map[string]wire.Automation{}}
 }
 
-// switchedOn is what a project has by now. Nothing is on of what a later version wrote.
+// switchedOn returns a project's settings, or the defaults if they are missing or from a newer
+// version.
 func (e *Due) switchedOn(project uint32) *automations {
 	d, _ := e.core.Catalog.View().DocumentByRef(project, catalog.DocumentAutomations, automationsKey)
 	if a, ok := e.automations.Of(d); ok {
@@ -51,11 +51,11 @@ func (e *Due) switchedOn(project uint32) *automations {
 	return newAutomations()
 }
 
-// kind is what one kind of automation takes.
+// kind describes the settings of one automation type.
 type kind struct {
 	name      string
 	givesCode bool
-	// leastDays is -1 for one that has no days.
+	// leastDays is -1 if days does not apply.
 	leastDays int64
 	said      *wire.Opt[wire.AutomationPut]
 	shown     **wire.Automation
@@ -73,7 +73,7 @@ func kindsOf(req *wire.AutomationsUpdate, out *wire.Automations) []kind {
 	}
 }
 
-// Automations says what happens by itself in the caller's project.
+// Automations returns the project's automation settings.
 func (e *Due) Automations(ctx context.Context, c core.Call) (*wire.Automations, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -98,7 +98,7 @@ func (e *Due) Automations(ctx context.Context, c core.Call) (*wire.Automations, 
 	return out, nil
 }
 
-// UpdateAutomations switches kinds on and off. One that is switched on begins with what is due from then on.
+// UpdateAutomations updates the settings. Newly enabled automations are not retroactive.
 func (e *Due) UpdateAutomations(ctx context.Context, c core.Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
 	p := e.project(c.Caller.Project)
 	_, err := e.offers.UpsertDocument(ctx, &c, automationsKind, offers.Upsert{Key: automationsKey, Said: req, Edit: func(body []byte) ([]byte, error) {
@@ -121,7 +121,7 @@ func (e *Due) UpdateAutomations(ctx context.Context, c core.Call, req *wire.Auto
 	return e.Automations(ctx, c)
 }
 
-// editAutomations writes what a request says over what there is, and returns the kinds that it switches on.
+// editAutomations applies req to a and returns the newly enabled kinds.
 func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automations, req *wire.AutomationsUpdate) (begun []string, err error) {
 	a.Consent, a.Language = cmp.Or(req.Consent, a.Consent), cmp.Or(req.Language, a.Language)
 	a.AnHour, a.Hour = req.MessagesAnHour.Or(a.AnHour), req.Hour.Or(a.Hour)
@@ -189,7 +189,7 @@ func (p *project) checkKind(c *core.Call, k *kind, said *wire.AutomationPut) (wi
 	return on, offers.MayGiveCards(c, offers.IsOfCards(m))
 }
 
-// checkConsent refuses a name by which no customer could agree, or end her messages.
+// checkConsent requires an existing consent, so that customers can subscribe and unsubscribe.
 func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) error {
 	known, err := p.offers.Consents(ctx, p.call)
 	if err != nil {
@@ -201,7 +201,7 @@ func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) e
 	return nil
 }
 
-// prepare puts behind the kinds that are switched on what has happened until now.
+// prepare makes newly enabled automations skip everything up to now.
 func (p *project) prepare(ctx context.Context, begun []string) error {
 	if err := p.offers.KnowsMessages(ctx, &p.call); err != nil {
 		return err
@@ -221,7 +221,7 @@ func (p *project) prepare(ctx context.Context, begun []string) error {
 	return p.eachBudget(ctx, func(name string, _ *catalog.Campaign, _ *wire.LimitUsage) error { return p.note(ctx, name, nil) })
 }
 
-// state reads a document in which the project keeps how far it is; nil, and nothing read, if there is none yet.
+// state decodes a state document. It returns nil if there is none.
 func (p *project) state(key string, into any) (*catalog.Document, error) {
 	d, ok := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, key)
 	if !ok {

@@ -12,16 +12,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A budget is a limit that counts all codes of a campaign. Each step of it is told once for a period and a number, and only the
-// highest that is reached: who hears of 80 % need not hear of 50. The leader reads the counters, so a redemption does nothing for it.
+// A budget is a campaign-wide limit. Each threshold is reported once per period and limit value,
+// and only the highest reached. The leader polls the counters, so redemptions do no extra work.
 
-// budgetsSeen saves a look at all campaigns while nothing happens, and at the history for what was told.
+// budgetsSeen avoids campaign scans while idle and history lookups for reported thresholds.
 type budgetsSeen struct {
-	at   uint64 // the sum of the places in all logs
+	at   uint64 // sum of all log positions
 	told map[string]bool
 }
 
-// toldMax bounds that memory, at some 100 bytes each.
+// toldMax bounds the cache, at about 100 bytes per entry.
 const toldMax = 10_000
 
 func (p *project) watchBudgets(ctx context.Context, a *automations) error {
@@ -59,7 +59,7 @@ func measureOf(l *wire.LimitUsage) (measure string, most int64) {
 	return measure, cmp.Or(l.Redemptions.Value, l.DiscountAmount.Value, l.GiftAmount.Value, l.OrderAmount.Value)
 }
 
-// eachBudget shows the budgets that have reached a step of which nobody was told, with the name of that deed.
+// eachBudget visits the budgets with an unreported threshold, passing the action name.
 func (p *project) eachBudget(ctx context.Context, show func(name string, m *catalog.Campaign, l *wire.LimitUsage) error) error {
 	v := p.core.Catalog.View()
 	q := catalog.Query[catalog.Campaign]{Project: p.ordinal, Limit: catalog.PageMax, Match: func(m *catalog.Campaign) bool {
@@ -84,7 +84,8 @@ func (p *project) eachBudget(ctx context.Context, show func(name string, m *cata
 	return nil
 }
 
-// untold names the step that a budget has reached; "" if there is none, or it or a higher one was told.
+// untold returns the action name for the threshold reached, or "" if there is none or it or a
+// higher one was reported.
 func (p *project) untold(m *catalog.Campaign, l *wire.LimitUsage) (name string, err error) {
 	measure, most := measureOf(l)
 	reached := offers.BudgetStep(l.Used, most)

@@ -14,16 +14,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The newest record of an order says which cards there should be. The deeds say which there are. A card's first turn makes it,
-// the next takes off what is unspent, the one after puts that back, and so on: each is a deed with its number in the name. So
-// it does not matter how often an order is looked at, nor which of its states were seen.
+// An order's latest record gives the desired cards, and recorded actions give the actual ones. A
+// card's transitions alternate: issue, remove the unspent balance, restore it, and so on. Each is
+// an action named by its number, so reconciliation is idempotent and may skip intermediate states.
 
-// SellsCards has the orders of a project looked at from now on.
+// SellsCards starts processing a project's orders for gift card sales.
 func (e *Due) SellsCards(ctx context.Context, project uint32) error {
 	return e.begin(ctx, project, forLetters, forOrders)
 }
 
-// followOrders looks at the orders that were written down with cards, or of which something came back.
+// followOrders processes card sales, returns and rollbacks.
 func (p *project) followOrders(ctx context.Context) error {
 	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn, shard.KindRollback}, func(rec *shard.Record) error {
 		if rec.Kind == shard.KindRollback {
@@ -45,18 +45,18 @@ func (p *project) followOrders(ctx context.Context) error {
 	})
 }
 
-// card is one that an order has sold, with what has become of it.
+// card is a sold gift card with its action history.
 type card struct {
 	shard.SoldCard
 	order  *offers.ShopOrder
 	number int64 // from 0
 	turns  int
-	first  *done // nil before it
+	first  *done // nil before the first transition
 	last   *done
-	sent   *done // nil before it was due
+	sent   *done // nil before delivery
 }
 
-// cardsOf reads an order by its id or source id, and its cards as they are now.
+// cardsOf loads an order by ID or source ID, with its cards' current state.
 func (p *project) cardsOf(ctx context.Context, c *core.Call, ref string) (*offers.ShopOrder, []*card, error) {
 	if err := p.offers.KnowsMessages(ctx, c); err != nil {
 		return nil, nil, err
@@ -79,12 +79,13 @@ func (p *project) cardsOf(ctx context.Context, c *core.Call, ref string) (*offer
 	return o, cards, nil
 }
 
-// name is that of a deed. It has the shop's number of the order, so a card that a restore has lost gets its code again.
+// name returns an action name. It uses the order's source ID, so a card lost in a restore gets the
+// same code again.
 func (k *card) name(deed any) string {
 	return fmt.Sprintf("card %d %v %s", k.number, deed, k.order.Name)
 }
 
-// delivery names the deed by which a card is delivered.
+// delivery names the action that delivers a card.
 const delivery = "due"
 
 func (p *project) readDeeds(k *card) error {
@@ -103,10 +104,10 @@ func (p *project) readDeeds(k *card) error {
 
 func (k *card) hasFailed() bool { return k.last != nil && k.last.Event == wire.EventCardFailed }
 
-// stands reports a card that has its money, or had it to spend.
+// stands reports whether the card is funded and not canceled, even if fully spent.
 func (k *card) stands() bool { return k.turns%2 == 1 && !k.hasFailed() }
 
-// codeOf looks at the code of a card; none is found before it is made.
+// codeOf returns the card's code, or an empty view before it is issued.
 func (p *project) codeOf(k *card) (*shard.CodeView, error) {
 	if k.first == nil {
 		return new(shard.CodeView), nil
@@ -114,7 +115,7 @@ func (p *project) codeOf(k *card) (*shard.CodeView, error) {
 	return p.offers.CodeOfDeed(&k.first.rec, &k.first.Deed)
 }
 
-// deed is one about the card. code is nil where the deed makes it.
+// deed builds an action for the card. code is nil if the action creates it.
 func (k *card) deed(event string, amount int64, code *shard.CodeView) *shard.Deed {
 	d := &shard.Deed{Event: event, Customer: k.order.Sale.Customer, Campaign: k.Campaign, Sale: k.order.Sale.ID, Card: k.number, Amount: amount}
 	if code != nil && code.Found {
@@ -123,13 +124,14 @@ func (k *card) deed(event string, amount int64, code *shard.CodeView) *shard.Dee
 	return d
 }
 
-// settleOrder makes the cards agree with their order, and delivers those whose hour has come.
+// settleOrder reconciles an order's cards and delivers those that are due.
 func (p *project) settleOrder(ctx context.Context, ref string) error {
 	o, cards, err := p.cardsOf(ctx, &p.call, ref)
 	if err != nil || len(cards) == 0 {
 		return err
 	}
-	for _, ends := range [...]bool{true, false} { // a plastic card may be sold again by the same order, for another amount
+	// cancel first: the order may resell a physical card for another amount
+	for _, ends := range [...]bool{true, false} {
 		if err := p.turnAll(ctx, cards, ends); err != nil {
 			return err
 		}
@@ -149,7 +151,7 @@ func (p *project) settleOrder(ctx context.Context, ref string) error {
 	return p.setTimer(ctx, p.core.Secret.FormatID(coupon.PrefixOrder, o.ID), next)
 }
 
-// turnAll ends the cards that are to end, or makes those that are to be there.
+// turnAll applies either the pending cancellations or the pending fundings.
 func (p *project) turnAll(ctx context.Context, cards []*card, ends bool) error {
 	for _, k := range cards {
 		if k.Ended != ends || k.hasFailed() || k.stands() != k.Ended {
@@ -162,7 +164,7 @@ func (p *project) turnAll(ctx context.Context, cards []*card, ends bool) error {
 	return nil
 }
 
-// EndCards satisfies offers.Above. The leader may do the same meanwhile, and the holder may spend: then it looks again.
+// EndCards implements offers.Above. It retries on races with the leader or with spending.
 func (e *Due) EndCards(ctx context.Context, o *offers.ShopOrder) (err error) {
 	p := e.project(o.Sale.Project)
 	for range core.EditAttemptsMax {
@@ -177,7 +179,7 @@ func (e *Due) EndCards(ctx context.Context, o *offers.ShopOrder) (err error) {
 	return err
 }
 
-// turn does the next turn of a card. One that can never be done is a deed, too, and the last of the card.
+// turn applies a card's next transition. A permanent failure is recorded as its final action.
 func (p *project) turn(ctx context.Context, k *card) error {
 	if err := p.gather(ctx, k); err != nil {
 		return err
@@ -196,7 +198,8 @@ func (p *project) turn(ctx context.Context, k *card) error {
 		err = p.renew(ctx, k, code)
 	}
 	var refusal *wire.Error
-	// What is refused of a card that ends is a race with who spends it, and a conflict is one with another leader.
+	// A rejected cancellation is a race with spending, and a conflict is a race with another
+	// leader.
 	if offers.IsForGood(err) && errors.As(err, &refusal) && !k.stands() && !isPassing(refusal) {
 		failed := k.deed(wire.EventCardFailed, k.Amount, code)
 		failed.Text = core.SendError(cmp.Or(refusal.Details, refusal.Message))
@@ -209,12 +212,12 @@ func (p *project) turn(ctx context.Context, k *card) error {
 	return p.readDeeds(k)
 }
 
-// isPassing reports a refusal that says nothing about what was asked for.
+// isPassing reports whether a rejection is unrelated to the request's content.
 func isPassing(refusal *wire.Error) bool {
 	return refusal.Key == wire.KeyIdempotencyKeyConflict || refusal.Key == wire.KeyUnauthorized || core.IsReevaluate(refusal)
 }
 
-// issue makes a card with a code that is drawn.
+// issue creates a card with a generated code.
 func (p *project) issue(ctx context.Context, k *card) error {
 	return p.change(k.name(k.turns), k.deed(wire.EventCardSold, k.Amount, nil), shard.KindCreate, func(c core.Call) error {
 		_, err := p.offers.AddVoucher(ctx, c, p.core.Catalog.View().Campaign(k.Campaign).ID, "",
@@ -223,7 +226,7 @@ func (p *project) issue(ctx context.Context, k *card) error {
 	})
 }
 
-// load puts the amount on a card of plastic, unless another order has sold that meanwhile.
+// load funds a physical card, unless another order has sold it.
 func (p *project) load(ctx context.Context, k *card) error {
 	code, err := p.offers.CodeOfDeed(&shard.Record{Project: p.ordinal}, &shard.Deed{Code: k.Blank})
 	if err != nil {
@@ -250,7 +253,8 @@ func (p *project) unspent(k *card, code *shard.CodeView) int64 {
 	return max(0, min(k.Amount-spent, code.Balance))
 }
 
-// SpentOfCards satisfies offers.Above. Of a card that has ended it is what could not be taken back.
+// SpentOfCards implements offers.Above. For a canceled card it counts the amount that could not be
+// recovered.
 func (e *Due) SpentOfCards(o *offers.ShopOrder, cards []shard.SoldCard, which []int) (spent int64, err error) {
 	p := e.project(o.Sale.Project)
 	for _, n := range which {
@@ -271,7 +275,7 @@ func (e *Due) SpentOfCards(o *offers.ShopOrder, cards []shard.SoldCard, which []
 	return spent, nil
 }
 
-// renew puts back what was taken off a card, unless that left a blank one of plastic which was sold anew.
+// renew restores a canceled balance, unless the physical card has since been resold.
 func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) error {
 	if wasBlank := len(k.Blank) > 0 && k.last.Amount == k.Amount && k.last.rec.Balance == 0; wasBlank && code.Issued != 0 {
 		return core.Fail(&p.call, wire.KeyInvalidOrder, "The card was sold again while this order was unpaid")
@@ -279,7 +283,7 @@ func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) erro
 	return p.move(ctx, k, k.deed(wire.EventCardSold, k.last.Amount, code), k.last.Amount, "is paid again")
 }
 
-// end takes off what is unspent.
+// end removes the unspent balance.
 func (p *project) end(ctx context.Context, k *card, code *shard.CodeView) error {
 	unspent := p.unspent(k, code)
 	deed := k.deed(wire.EventCardEnded, unspent, code)
@@ -294,7 +298,7 @@ func (p *project) end(ctx context.Context, k *card, code *shard.CodeView) error 
 	return p.move(ctx, k, deed, -unspent, "does not pay for the card any more")
 }
 
-// move is the next turn of a card that there is. why goes on from the name of the order, in the ledger.
+// move applies a transition to an existing card. The reason follows the order ID in the ledger.
 func (p *project) move(ctx context.Context, k *card, deed *shard.Deed, amount int64, why string) error {
 	if amount == 0 || len(deed.Code) == 0 {
 		return p.note(ctx, k.name(k.turns), deed)
@@ -306,7 +310,7 @@ func (p *project) move(ctx context.Context, k *card, deed *shard.Deed, amount in
 	})
 }
 
-// deliver says that a card is due, which is an event, and may become a mail.
+// deliver emits the card's delivery event, which may trigger an email.
 func (p *project) deliver(ctx context.Context, k *card, name, channel string) error {
 	code, err := p.codeOf(k)
 	if err != nil {

@@ -13,13 +13,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A till writes no orders. It says that a blank card is sold, which is a paid order with one line, named after the card and
-// the till's receipt. So all holds for it that does for other cards: bounds, the sum for a day, and its end with the order.
+// Activating a blank card at a register creates a paid one-line order, named after the card and the
+// receipt. The usual amount limits, daily limit and cancellation therefore apply.
 
-// activationWait is how long a till waits for the leader. After that it asks again.
+// activationWait bounds the wait for the leader, after which the client must retry.
 const activationWait = 8 * time.Second
 
-// ActivateCard sells a blank gift card, and returns when the amount is on it. The same source id again sells nothing.
+// ActivateCard sells a blank gift card and waits until it is funded. It is idempotent per source
+// ID.
 func (e *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
 	if err := e.offers.MayEdit(ctx, &c); err != nil {
 		return nil, err
@@ -45,7 +46,7 @@ func (e *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wi
 		return nil, err
 	case k.Amount != req.Amount:
 		return nil, core.Field(&c, wire.KeyIdempotencyKeyConflict, "amount", fmt.Sprintf("was %d when the card was sold under this source_id", k.Amount))
-	case k.hasFailed(): // another till was faster
+	case k.hasFailed(): // sold concurrently at another register
 		if _, err := e.offers.UpdateOrder(ctx, p.call, order, &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}}); err != nil {
 			return nil, err
 		}
@@ -56,7 +57,7 @@ func (e *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wi
 	return p.renderCard(&c, k)
 }
 
-// sellBlank writes the order down, with the rights of the caller.
+// sellBlank creates the order with the caller's permissions.
 func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code *shard.CodeView, amount int64) error {
 	m := p.core.Catalog.View().Campaign(code.Campaign)
 	var product string
@@ -78,13 +79,13 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 	if err != nil {
 		return core.AsWire(&c, err)
 	}
-	c.Key = "" // the order has a name
+	c.Key = "" // the source ID deduplicates
 	_, err = p.offers.PutOrder(ctx, c, &wire.OrderPut{Order: wire.Order{SourceID: order, Status: wire.OrderPaid, Currency: offers.CurrencyOfCards(p.settings(), m),
 		Items: []wire.OrderItem{{ProductID: product, Quantity: wire.Some[int64](1), Price: wire.Some(amount), Metadata: metadata}}}})
 	return err
 }
 
-// awaitCard returns the newest card of an order when the leader has looked at it.
+// awaitCard waits for the leader to process an order's newest card.
 func (p *project) awaitCard(ctx context.Context, c *core.Call, order string) (*card, error) {
 	t := time.NewTicker(roundEvery / 4)
 	defer t.Stop()

@@ -92,9 +92,9 @@ func (p *project) netRefund(rollback *shard.Record) (int64, error) {
 	return rollback.Money() - next.Money(), nil
 }
 
-// saleBefore returns the deed that last sold a card, or the card it replaced, before a journal
-// position. It is nil for a card that no order sold. Only the newest ledger entries are searched for
-// a sale that followed the creation of the card.
+// saleBefore returns the action that last sold a card, or the card it replaced, before a journal
+// position. It is nil if no order sold the card. Only recent ledger entries are searched for a sale
+// after the card's creation.
 func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, error) {
 	if code.Campaign == 0 { // sold cards belong to a campaign
 		return nil, nil
@@ -116,7 +116,7 @@ func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, 
 	if lost, ok := funding.OtherCard(); ok {
 		return p.saleBefore(p.cardAt(lost.Slot, lost.Ordinal), funding.Seq)
 	}
-	// The command that funds a sold card writes its deed as the next record.
+	// The command that funds a sold card writes its action as the next record.
 	var next shard.Record
 	if ok, err := offers.Record(p.core.ShardOf(code.Slot), funding.Seq+1, &next); !ok {
 		return nil, err

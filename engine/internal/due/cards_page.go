@@ -17,14 +17,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// wording is a text with what fills it.
+// wording is a template with its values.
 type wording struct {
 	mails.Text
 	language string
 	values   map[string]string
 }
 
-// wordCode begins a text about a code: in which language it is, the code, and its last day.
+// wordCode selects a template and fills in the shop, code and expiration date.
 func (p *project) wordCode(template, languages string, code *shard.CodeView) (*wording, error) {
 	text, language, shop, err := p.Post.Wording(p.ordinal, template, languages)
 	if err != nil {
@@ -37,7 +37,7 @@ func (p *project) wordCode(template, languages string, code *shard.CodeView) (*w
 	return w, nil
 }
 
-// endOf is when a code ends, by its own date or that of its campaign.
+// endOf returns the earlier of the code's and the campaign's expiry.
 func (p *project) endOf(code *shard.CodeView) int64 {
 	if m := p.core.Catalog.View().Campaign(code.Campaign); m != nil && m.End != 0 {
 		return min(code.Until, m.End)
@@ -49,7 +49,7 @@ func (p *project) lastDay(language string, code *shard.CodeView, end int64) stri
 	return p.core.Languages.Forms(language).DayOf(time.UnixMilli(end - 1).In(p.offers.ZoneOfCode(p.core.Catalog.View(), code)))
 }
 
-// wordCard is what the mail or the page of a card says.
+// wordCard fills the template for a card's email or page.
 func (p *project) wordCard(template, languages string, sold *shard.SoldCard, wish *wire.CardWish, code *shard.CodeView) (*wording, error) {
 	w, err := p.wordCode(template, cmp.Or(wish.Language, languages), code)
 	if err != nil {
@@ -60,7 +60,7 @@ func (p *project) wordCard(template, languages string, sold *shard.SoldCard, wis
 	return w, nil
 }
 
-// letterOfCard is the mail to the recipient. There is none when the buyer was erased, and the address with her.
+// letterOfCard returns the recipient's email, or none if the address was erased with the buyer.
 func (p *project) letterOfCard(d *done) ([]*core.Letter, error) {
 	sale, sold, err := p.offers.CardOfDeed(&d.Deed)
 	if err != nil {
@@ -82,8 +82,8 @@ func (p *project) letterOfCard(d *done) ([]*core.Letter, error) {
 	return []*core.Letter{{To: wish.Email, Template: mails.GiftCard, Language: w.language, Values: w.values, Customer: sale.Customer}}, nil
 }
 
-// CardPage is a gift card that was sold as a page to print, by the name in its address. languages are those of the reader,
-// for a card whose buyer has named none.
+// CardPage renders a sold card's printable page, given the signed name in its URL. languages
+// applies if the buyer chose none.
 func (e *Due) CardPage(ctx context.Context, name, languages string) (html string, err error) {
 	var nobody core.Call
 	missing := core.Missing(&nobody, "gift card", name)
@@ -116,7 +116,7 @@ func (e *Due) CardPage(ctx context.Context, name, languages string) (html string
 	return html, offers.OrNil(&c, err)
 }
 
-// pageOf is "" for a card whose code was deleted.
+// pageOf returns "" if the card's code was deleted.
 func (p *project) pageOf(k *card, languages string) (string, error) {
 	code, err := p.codeOf(k)
 	if err != nil || !code.Found || p.offers.Gone(code) {

@@ -67,7 +67,7 @@ func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 	switch {
 	case k.hasFailed():
 		out.Status, out.Error = wire.CardFailed, k.last.Text
-	case k.stands() == k.Ended: // the leader has not come by yet
+	case k.stands() == k.Ended: // not yet processed by the leader
 	case k.Ended && k.last == nil:
 		out.Status, out.TakenBack = wire.CardEnded, wire.Some(k.Amount)
 	case k.Ended:
@@ -83,8 +83,8 @@ func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 	return out, nil
 }
 
-// SendCard delivers a gift card that an order has sold now, or once more: to the address that its line has by now, and by an
-// event. number counts the cards of the order from 1.
+// SendCard delivers or redelivers a sold card now, as an event and to the line item's current
+// address. number starts at 1.
 func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (*wire.SoldCard, error) {
 	p, cards, err := e.cardsFor(ctx, &c, order, core.RoleUser)
 	if err != nil {
@@ -108,7 +108,7 @@ func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (
 	case k.Channel == wire.ChannelMail && wish.Email == "":
 		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The address was erased with the buyer")
 	}
-	p.call = c // the event says who has asked
+	p.call = c // attribute the event to the caller
 	asked := k.name("asked " + strconv.Quote(cmp.Or(c.Key, rand.Text())))
 	if before, err := p.find(asked); before != nil || err != nil {
 		if err != nil {
@@ -118,7 +118,8 @@ func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (
 	}
 	if k.sent != nil {
 		err = p.deliver(ctx, k, asked, k.Channel)
-	} else if err = p.deliver(ctx, k, k.name(delivery), k.Channel); err == nil { // and not again at its hour
+	} else if err = p.deliver(ctx, k, k.name(delivery), k.Channel); err == nil {
+		// replaces the scheduled delivery
 		err = p.note(ctx, asked, nil)
 	}
 	if err == nil {

@@ -9,10 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A refund goes to the card that has paid, also if that is lost. From there it moves on to the card that has replaced it, and
-// from that to the next. Each step moves all that is on a card, so it needs no name: done again, it finds nothing to move.
+// A refund goes to the card that paid, even if it was lost, and is then forwarded along its
+// replacements. Each step moves the whole balance, so it is idempotent without an action name.
 
-// followRefunds looks at the cards that rollbacks, returns and changes of orders have given money back to.
+// followRefunds forwards refunds made to replaced cards.
 func (p *project) followRefunds(ctx context.Context) error {
 	return p.follow(ctx, forRefunds, []shard.Kind{shard.KindRollback}, func(rec *shard.Record) error {
 		if rec.Money() <= 0 {
@@ -22,7 +22,8 @@ func (p *project) followRefunds(ctx context.Context) error {
 	})
 }
 
-// gather brings the money of a sold card together. Else its buyer would keep a refund that was on its way when her order was cancelled.
+// gather forwards a sold card's refunds, so that a buyer cannot keep one that is in transit at
+// cancellation.
 func (p *project) gather(ctx context.Context, k *card) error {
 	code, err := p.codeOf(k)
 	if err != nil {
@@ -31,8 +32,8 @@ func (p *project) gather(ctx context.Context, k *card) error {
 	return p.passOn(ctx, code)
 }
 
-// passOn moves what has come to a card since it was replaced to the newest card in its place. It passes over those that were
-// deleted, and ends at one that is switched on.
+// passOn moves a replaced card's balance to its latest replacement, skipping deleted cards and
+// stopping at an enabled one.
 func (p *project) passOn(ctx context.Context, from *shard.CodeView) error {
 	for at := from; at.Found && at.Disabled && !p.offers.Gone(from); {
 		all, err := p.successorsOf(at)
@@ -40,7 +41,7 @@ func (p *project) passOn(ctx context.Context, from *shard.CodeView) error {
 			return err
 		}
 		next := &all[len(all)-1]
-		if !next.Found || next.isEmpty() { // who finishes that replacement moves all
+		if !next.Found || next.isEmpty() { // completing that replacement moves the balance
 			return nil
 		}
 		if at = next.CodeView; p.offers.Gone(at) {
@@ -60,7 +61,8 @@ func (p *project) passOn(ctx context.Context, from *shard.CodeView) error {
 	return nil
 }
 
-// isLoadedAnew reports a card that was sold or topped up since its money moved away. It was found again, and may be somebody else's by now.
+// isLoadedAnew reports whether a card was sold or topped up after its replacement, in which case it
+// may have a new owner.
 func (p *project) isLoadedAnew(ctx context.Context, card *shard.CodeView) (bool, error) {
 	for page := (offers.Page{Limit: coupon.ListLimitMax}); ; {
 		ledger, err := p.offers.Transactions(ctx, p.call, p.offers.VoucherID(card.Slot, card.Ordinal), page)

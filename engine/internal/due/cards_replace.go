@@ -12,8 +12,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A lost card is replaced in three steps: it is switched off, an empty card is made by a deed, and one command moves the money. After each
-// step all the money is on one of the two, and each may be done again. So who asks again, after whatever crash, goes on where the last one stopped.
+// Replacement has three idempotent steps: disable the card, create an empty one, and move the
+// balance atomically. The full balance is always on one of the two, and a retry resumes after any
+// crash.
 
 // successor is a card that was made to replace another.
 type successor struct {
@@ -21,18 +22,18 @@ type successor struct {
 	made int64
 }
 
-// isEmpty reports one that still waits for its money.
+// isEmpty reports whether the card has yet to be funded.
 func (s *successor) isEmpty() bool { return s.Updated == 0 && s.Issued == 0 }
 
-// ReplaceCard blocks a gift card, moves its money to a new one with the same terms, and returns that. For a card that is replaced
-// it returns the same one again. If it was sold or topped up since, that money goes to a further card.
+// ReplaceCard disables a gift card and returns a new one with its balance and terms. Repeating it
+// returns the same card, unless the old one has since been sold or topped up.
 func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
 	if err := e.mayReplace(ctx, &c); err != nil {
 		return nil, err
 	}
-	c.Key = "" // the steps need none, and an old receipt must not stand for a card that was switched on again
+	c.Key = "" // steps are idempotent, and an old receipt would be wrong for a re-enabled card
 	p := e.project(c.Caller.Project)
-	p.call = c // the ledgers say who has asked
+	p.call = c // attribute ledger entries to the caller
 	lost, all, err := p.lostCard(ctx, ref)
 	if err != nil {
 		return nil, err
@@ -69,7 +70,7 @@ func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 	return out, nil
 }
 
-// mayReplace refuses before anything is changed.
+// mayReplace checks the preconditions before any change.
 func (e *Due) mayReplace(ctx context.Context, c *core.Call) error {
 	if err := e.offers.MayEdit(ctx, c); err != nil {
 		return err
@@ -86,7 +87,8 @@ func (e *Due) mayReplace(ctx context.Context, c *core.Call) error {
 	return e.offers.KnowsMessages(ctx, c)
 }
 
-// lostCard reads a gift card and its successors. The card is read last: if somebody else has just moved its money, it is seen to be empty.
+// lostCard loads a gift card and its successors. The card is read last, so a concurrent transfer
+// shows it as empty.
 func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []successor, error) {
 	_, l, err := p.offers.FindCode(ctx, &p.call, ref)
 	if err != nil {
@@ -95,7 +97,7 @@ func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []
 	if !l.View.IsGift || l.View.InPoints() {
 		return nil, nil, core.Fail(&p.call, wire.KeyInvalidVoucher, "Only a gift card can be replaced")
 	}
-	if err := p.passOn(ctx, &l.View); err != nil { // a refund that has just come is no reason for a further card
+	if err := p.passOn(ctx, &l.View); err != nil { // a recent refund must not cause another replacement
 		return nil, nil, offers.OrNil(&p.call, err)
 	}
 	all, err := p.successorsOf(&l.View)
@@ -108,7 +110,7 @@ func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []
 	return &l.View, all, nil
 }
 
-// block switches a card off, and frees what checkouts have reserved of it.
+// block disables a card and releases its reservations.
 func (p *project) block(ctx context.Context, card *shard.CodeView) error {
 	if !card.Disabled {
 		if _, err := p.offers.SetVoucherEnabled(ctx, p.call, p.offers.VoucherID(card.Slot, card.Ordinal), false); err != nil {
@@ -118,7 +120,7 @@ func (p *project) block(ctx context.Context, card *shard.CodeView) error {
 	return p.offers.ReleaseCard(ctx, &p.call, card)
 }
 
-// makeSuccessor makes the card with a number among those that replace one. pin is nil for a card without one.
+// makeSuccessor creates the replacement with the given number. pin is nil if it has none.
 func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int) (next *successor, pin *string, err error) {
 	empty, err := p.offers.EmptyCopyOf(lost)
 	if err != nil {
@@ -143,7 +145,7 @@ func (p *project) successorName(lost *shard.CodeView, number int) string {
 	return fmt.Sprintf("successor %d of %s", number, p.offers.VoucherID(lost.Slot, lost.Ordinal))
 }
 
-// successorsOf reads the cards that were made to replace one, from the first to the newest.
+// successorsOf returns a card's replacements, oldest first.
 func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error) {
 	for {
 		d, err := p.find(p.successorName(lost, len(all)))
@@ -158,9 +160,9 @@ func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error
 	}
 }
 
-// moneyOf is the code that has the money of a sold card by now, as if all that was spent of it had been spent there. Without it a buyer
-// would keep a card that was replaced, though her order is cancelled. Its page and its mail go on showing the first code: who has found
-// those must not learn the new one.
+// moneyOf returns the code that currently holds a sold card's balance, with all earlier spending
+// attributed to it, so that cancellation reaches replacements. The page and email keep the original
+// code, since their finder must not learn the new one.
 func (p *project) moneyOf(k *card) (*shard.CodeView, error) {
 	code, err := p.codeOf(k)
 	for err == nil && code.Found {

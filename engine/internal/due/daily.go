@@ -18,28 +18,29 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Birthdays are encrypted, so no index has them. Each day at the project's hour the leader goes through all customers, a page in
-// each round, and asks of each what was due since it last did so. How far it has come is a document: the next leader goes on there.
+// Birthdays are encrypted and cannot be indexed. Each day at the project's hour, the leader scans
+// all customers, one page per round, for messages due since the last scan. Progress is checkpointed
+// for the next leader.
 
 const (
 	dailyKey = "daily"
-	// customersAtOnce take some ten milliseconds of a round: a million are through in seven minutes.
+	// customersAtOnce takes about 10 ms per round, or seven minutes per million customers.
 	customersAtOnce = 500
-	// lateDaysMax is how long after its day a message is still better than none.
+	// lateDaysMax is how late a message may still be sent.
 	lateDaysMax = 7
 )
 
-// daily is what that document says.
+// daily is the scan's checkpoint.
 type daily struct {
-	Done int64 `json:"done"` // up to when all is done
-	// At is the hour for which customers are gone through now, 0 for none, and After the last of them.
+	Done int64 `json:"done"` // scheduled time of the last completed scan
+	// At is the scheduled time of the running scan, or 0. After is its cursor.
 	At    int64          `json:"at,omitempty"`
 	After views.Position `json:"after,omitzero"`
 }
 
 var dailyKinds = [...]string{wire.AutomationBirthday, wire.AutomationAbsence, wire.AutomationBalanceEnds, wire.AutomationPointsEnd, wire.AutomationCodeEnds}
 
-// day is one way through the customers.
+// day is one scan of the customers.
 type day struct {
 	*project
 	daily
@@ -47,7 +48,7 @@ type day struct {
 	zone *time.Location
 }
 
-// goThroughCustomers looks at the next page of them, if the hour has come.
+// goThroughCustomers processes the next page if a scan is due.
 func (p *project) goThroughCustomers(ctx context.Context, a *automations) error {
 	d := &day{project: p, a: a, zone: p.offers.ZoneOf(p.settings(), new(catalog.Campaign))}
 	noted, err := p.state(dailyKey, &d.daily)
@@ -84,7 +85,7 @@ func (p *project) goThroughCustomers(ctx context.Context, a *automations) error 
 	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, dailyKey, noted, &d.daily)
 }
 
-// hourOf is the project's hour some days after the day of an instant.
+// hourOf returns the project's hour on the day of at, shifted by days.
 func (d *day) hourOf(at, days int64) int64 {
 	year, month, date := time.UnixMilli(at).In(d.zone).Date()
 	return time.Date(year, month, date+int(days), int(d.a.Hour), 0, 0, 0, d.zone).UnixMilli()
@@ -95,7 +96,7 @@ func (d *day) wasOn(kind string, at int64) bool {
 	return ok && int64(on.Since) <= at
 }
 
-// isDue reports whether it falls to this way through the customers to tell what was due at an instant.
+// isDue reports whether this scan covers a message due at the given time.
 func (d *day) isDue(kind string, at int64) bool {
 	return d.wasOn(kind, at) && d.Done < at && at <= d.At && at >= d.hourOf(d.now(), -lateDaysMax)
 }
@@ -113,13 +114,14 @@ func (d *day) lookAt(ctx context.Context, id coupon.ID) error {
 	return nil
 }
 
-// birthday is once in a year, whatever she says of her birthdate meanwhile. Of 29 February it is on 1 March.
+// birthday sends one message per year, even if the birthdate changes. February 29 falls on March 1
+// in common years.
 func (d *day) birthday(ctx context.Context, who *customer) error {
 	born, err := time.Parse(time.DateOnly, who.Born())
 	if err != nil {
 		at, err := time.Parse(time.RFC3339, who.Born())
 		if err != nil {
-			return nil // it is not known
+			return nil
 		}
 		born = at.In(d.zone)
 	}
@@ -132,7 +134,7 @@ func (d *day) birthday(ctx context.Context, who *customer) error {
 	return nil
 }
 
-// absence is once after each last order.
+// absence sends one message per last order.
 func (d *day) absence(ctx context.Context, who *customer) error {
 	on, ok := d.a.Kinds[wire.AutomationAbsence]
 	if !ok || !who.takes(d.a, wire.AutomationAbsence, on.Channel) {
@@ -148,7 +150,8 @@ func (d *day) absence(ctx context.Context, who *customer) error {
 	return d.tell(ctx, d.a, wire.AutomationAbsence, who, strconv.FormatInt(sums.LastOrderDate, 10), shard.Deed{})
 }
 
-// hasOrderedHere reports an order that is not from before the shop moved here: from those nothing follows.
+// hasOrderedHere reports whether the customer has a non-historical order. Imported orders trigger
+// nothing.
 func (d *day) hasOrderedHere(who *customer) (bool, error) {
 	for _, person := range who.persons {
 		for q, more := (views.ListQuery{Kind: views.Orders, Project: d.ordinal, Customer: person, Descending: true}), true; more; {
@@ -171,7 +174,7 @@ func (d *day) hasOrderedHere(who *customer) (bool, error) {
 	return false, nil
 }
 
-// endings looks at the codes that she holds.
+// endings sends expiry reminders for the customer's codes.
 func (d *day) endings(ctx context.Context, who *customer) error {
 	if !d.wasOn(wire.AutomationBalanceEnds, d.At) && !d.wasOn(wire.AutomationPointsEnd, d.At) && !d.wasOn(wire.AutomationCodeEnds, d.At) {
 		return nil
@@ -197,14 +200,14 @@ func (d *day) endings(ctx context.Context, who *customer) error {
 	return nil
 }
 
-// canBeUsed reports a code that its holder would be sorry to lose. A referral code is for others.
+// canBeUsed reports whether the holder can still use a code. Referral codes are for others.
 func (d *day) canBeUsed(code *shard.CodeView) bool {
 	m := d.core.Catalog.View().Campaign(code.Campaign)
 	return code.Found && !d.offers.Gone(code) && !code.Disabled && !code.Referral && (m == nil || m.Active) &&
 		(code.Limit == shard.Unlimited || code.Used < code.Limit) && (!code.IsGift || code.Balance > 0)
 }
 
-// remind tells of each end of a code that is near, once: that of the code, and those of its points.
+// remind sends one reminder per upcoming expiry of a code or its points.
 func (d *day) remind(ctx context.Context, who *customer, code *shard.CodeView) error {
 	last := d.endOf(code)
 	kind, ends := wire.AutomationCodeEnds, map[int64]int64{last: 0}

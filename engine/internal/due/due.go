@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Due does for one engine what the package promises.
+// Due runs the scheduled tasks of one engine.
 type Due struct {
 	core    *core.Core
 	offers  *offers.Offers
@@ -24,33 +24,34 @@ type Due struct {
 	automations core.DocumentCache[automations]
 }
 
-// Post is what this package asks of the one that has the mails.
+// Post holds the email functions that this package depends on.
 type Post struct {
-	// Room is how many letters the queue of a project takes now.
+	// Room returns how many more emails a project's queue accepts.
 	Room func(project uint32) int
-	// Envelope is a letter as a document of the queue.
+	// Envelope encodes an email as a queue document.
 	Envelope func(l *core.Letter) (catalog.DocumentEntry, error)
-	// Wording is what a mail says to who reads some languages, in which of them, and what the shop is called.
+	// Wording returns the template, language and shop name for an Accept-Language value.
 	Wording func(project uint32, template, languages string) (text mails.Text, language, shop string, err error)
-	// Address is that of a path for who reads it in a mail.
+	// Address returns the absolute URL of path.
 	Address func(path string) string
 	// CardErrors returns the delivery errors of gift card emails, by mailName.
 	CardErrors func(project uint32) map[string]string
-	// Admins are who is told of budgets.
+	// Admins returns the recipients of budget alerts.
 	Admins func() []wire.StaffMember
 }
 
-// New returns it for what is on offer.
+// New returns the scheduler.
 func New(c *core.Core, o *offers.Offers, h *handout.Handout) *Due {
 	e := &Due{core: c, offers: o, handout: h}
 	e.timers.Most = catalog.DocumentsMax
 	return e
 }
 
-// roundEvery is how long a till waits for its card at most.
+// roundEvery determines the latency of card activation.
 const roundEvery = 200 * time.Millisecond
 
-// Lead is the work of the node that leads. No card waits for ten thousand birthdays.
+// Lead returns the leader's background tasks. Automations run separately so that they cannot delay
+// cards.
 func (e *Due) Lead() []func(context.Context) {
 	return []func(context.Context){
 		func(ctx context.Context) { e.run(ctx, (*project).serve) },
@@ -74,10 +75,10 @@ func (e *Due) run(ctx context.Context, work func(*project, context.Context) erro
 	}
 }
 
-// memory is what a leader remembers from one round to the next, by project. It saves work, and decides nothing.
+// memory holds per-project state between rounds. It is only an optimization.
 type memory map[uint32]*project
 
-// project is one in which something may be due.
+// project runs the tasks of one project.
 type project struct {
 	*Due
 	ordinal uint32
@@ -87,12 +88,12 @@ type project struct {
 	budgets budgetsSeen
 }
 
-// Round does some of all that is due, as a leader would that has just begun.
+// Round runs one round of all tasks with empty caches, like a new leader.
 func (e *Due) Round(ctx context.Context) error {
 	return errors.Join(e.round(ctx, memory{}, (*project).automate), e.round(ctx, memory{}, (*project).serve))
 }
 
-// round does some work in each project. What fails holds up nothing else, and is found again.
+// round runs work for each project. A failure blocks no other project and is retried next round.
 func (e *Due) round(ctx context.Context, known memory, work func(*project, context.Context) error) (err error) {
 	v := e.core.Catalog.View()
 	if !v.HasDocuments() {
@@ -110,12 +111,12 @@ func (e *Due) round(ctx context.Context, known memory, work func(*project, conte
 	return err
 }
 
-// serve does what somebody waits for: cards and mails.
+// serve runs the latency-sensitive tasks: cards and emails.
 func (p *project) serve(ctx context.Context) error {
 	return errors.Join(p.followRefunds(ctx), p.followOrders(ctx), p.ringTimers(ctx), p.postLetters(ctx))
 }
 
-// automate does what the project has switched on. The team comes first where the hour has few messages left.
+// automate runs the enabled automations. Budget alerts have priority within the hourly limit.
 func (p *project) automate(ctx context.Context) (err error) {
 	a := p.switchedOn(p.ordinal)
 	for _, work := range [...]func(context.Context, *automations) error{p.watchBudgets, p.followPaid, p.goThroughCustomers} {

@@ -14,10 +14,10 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// A project reads the journal for several purposes, each at its own pace. How far it has come is a document of the catalog,
-// which is there from when the project has a use for it: nothing is due of what happened before.
+// Each task reads the journal with its own per-project cursor, stored in the catalog. A cursor is
+// created on first use, so earlier records trigger nothing.
 
-// The keys of those documents.
+// Cursor document keys.
 const (
 	forOrders  = "orders"
 	forLetters = "letters"
@@ -26,27 +26,26 @@ const (
 )
 
 const (
-	// notedAfter and notedEvery bound what the next leader reads once more.
+	// notedAfter and notedEvery bound replay by the next leader.
 	notedAfter = 10_000
 	notedEvery = time.Minute
-	// readMax bounds the records that are decoded for one purpose in a round, so that the others have their turn.
+	// readMax bounds the records decoded per cursor and round, for fairness.
 	readMax = 4096
 )
 
-// placeContent is what such a document says.
 type placeContent struct {
 	After []uint64 `json:"after"` // by shard
 }
 
-// place is how far this leader has come for a purpose.
+// place is a task's in-memory journal position.
 type place struct {
 	placeContent
 	noted   *catalog.Document
-	unnoted uint64 // records since
+	unnoted uint64 // records since the checkpoint
 	notedAt time.Time
 }
 
-// begin has a project read the journal for some purposes from now on, unless it does already.
+// begin creates any missing cursors at the end of the journal.
 func (e *Due) begin(ctx context.Context, project uint32, purposes ...string) error {
 	for _, purpose := range purposes {
 		if _, ok := e.core.Catalog.View().DocumentByRef(project, catalog.DocumentDueState, purpose); ok {
@@ -80,7 +79,8 @@ func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) 
 	return nil, nil
 }
 
-// placeFor is nil for a purpose that the project does not have. If somebody else has written the document, that counts.
+// placeFor returns nil if the cursor does not exist. A changed document overrides the cached
+// position.
 func (p *project) placeFor(purpose string) (*place, error) {
 	d, ok := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, purpose)
 	if !ok {
@@ -97,10 +97,11 @@ func (p *project) placeFor(purpose string) (*place, error) {
 	return at, nil
 }
 
-// errLater is for something whose time has not come, or for which there is no room: it is looked at again.
+// errLater defers work that is not yet due or exceeds a limit.
 var errLater = errors.New("not yet")
 
-// read shows the next records of the project that are of some kinds, and moves the place behind those that were taken.
+// read visits the project's next records of the given kinds, advancing the cursor past those
+// processed.
 func (p *project) read(at *place, kinds []shard.Kind, take func(rec *shard.Record) error) error {
 	for _, g := range p.core.Shards {
 		after, last := &at.After[g.Index], g.State.LastSeq()
@@ -140,7 +141,7 @@ func (p *project) show(g *core.ShardGroup, seq uint64, kinds []shard.Kind, take 
 	return take(&rec)
 }
 
-// noteSeldom writes the place down now and then.
+// noteSeldom stores the cursor if a checkpoint is due.
 func (p *project) noteSeldom(ctx context.Context, at *place) error {
 	if at.unnoted == 0 || at.unnoted < notedAfter && time.Since(at.notedAt) < notedEvery {
 		return nil
@@ -148,7 +149,7 @@ func (p *project) noteSeldom(ctx context.Context, at *place) error {
 	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, at.noted.Key, at.noted, &at.placeContent)
 }
 
-// follow reads on for a purpose for which a record may be taken twice.
+// follow processes the next records with an idempotent handler.
 func (p *project) follow(ctx context.Context, purpose string, kinds []shard.Kind, take func(rec *shard.Record) error) error {
 	at, err := p.placeFor(purpose)
 	if at == nil {

@@ -11,13 +11,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The journal is the outbox of mails, as of events. Mails come into the queue by the command that notes how far the journal was
-// read, and that is refused if somebody else has noted it meanwhile. So each deed becomes one mail (D3).
+// The journal is the email outbox. One command queues the emails and advances the cursor by
+// compare-and-swap, so each action is emailed once (D3).
 
-// lettersAtOnce keeps the command within catalog.CommandBytesMax, with messages of the longest.
+// lettersAtOnce keeps the command within catalog.CommandBytesMax at maximum message length.
 const lettersAtOnce = 32
 
-// postLetters puts the next mails into the queue, as far as it has room.
+// postLetters queues the next emails as capacity allows.
 func (p *project) postLetters(ctx context.Context) error {
 	for {
 		at, err := p.placeFor(forLetters)
@@ -28,16 +28,16 @@ func (p *project) postLetters(ctx context.Context) error {
 		if len(letters) == 0 {
 			return errors.Join(err, p.noteSeldom(ctx, at))
 		}
-		delete(p.places, forLetters) // whatever becomes of the command, the document says it
+		delete(p.places, forLetters) // reload the cursor whatever the outcome
 		if err = errors.Join(err, p.post(ctx, at, letters)); err != nil || len(letters) < lettersAtOnce {
 			return err
 		}
 	}
 }
 
-// nextLetters moves the place behind the deeds whose mails it returns, also with an error.
+// nextLetters advances the cursor past the actions whose emails it returns, even on error.
 func (p *project) nextLetters(at *place) (letters []catalog.DocumentEntry, err error) {
-	room := -1 // it is asked for when there is a letter
+	room := -1 // computed lazily
 	err = p.read(at, []shard.Kind{shard.KindMessage}, func(rec *shard.Record) error {
 		deed, ok := rec.Deed()
 		if !ok || deed.Channel != wire.ChannelMail {
@@ -53,7 +53,7 @@ func (p *project) nextLetters(at *place) (letters []catalog.DocumentEntry, err e
 		if err != nil {
 			return err
 		}
-		all := letters // a deed has all its letters, or none
+		all := letters // all of an action's emails, or none
 		for _, l := range written {
 			entry, err := p.Post.Envelope(l)
 			if err != nil {
@@ -67,7 +67,7 @@ func (p *project) nextLetters(at *place) (letters []catalog.DocumentEntry, err e
 	return letters, err
 }
 
-// lettersOf are the mails that tell of a deed.
+// lettersOf returns the emails for an action.
 func (p *project) lettersOf(d *done) ([]*core.Letter, error) {
 	switch d.Event {
 	case wire.EventCardDue:

@@ -16,17 +16,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Every message to a customer passes tell. The consent that the project names has three states. Who has agreed gets all kinds. Who
-// has said nothing gets those about her own orders, codes, cards and points. Who has said no, or used the link, gets none.
+// All customer messages go through project.tell and depend on the project's consent. If it is
+// granted, all kinds are sent; if unset, only those about the customer's own orders, codes, cards
+// and points; if declined or unsubscribed, none.
 
-// customer is one who may be told something.
 type customer struct {
 	wire.Customer
 	id      coupon.ID
-	persons []coupon.ID // she, and who was merged into her
+	persons []coupon.ID // including merged IDs
 }
 
-// customerOf is nil for one who was erased.
+// customerOf returns nil for an erased customer.
 func (p *project) customerOf(id coupon.ID) (*customer, error) {
 	var v shard.CustomerView
 	state := p.core.ShardOf(id.Slot).State
@@ -37,7 +37,7 @@ func (p *project) customerOf(id coupon.ID) (*customer, error) {
 	return who, offers.DecryptProfile(&v, &who.Customer)
 }
 
-// takes reports whether she gets messages of a kind by a channel.
+// takes reports whether the customer receives a kind of message on a channel.
 func (who *customer) takes(a *automations, kind, channel string) bool {
 	said, _ := who.Metadata.Field(a.Consent)
 	switch {
@@ -49,8 +49,8 @@ func (who *customer) takes(a *automations, kind, channel string) bool {
 	return string(said) != "false"
 }
 
-// tell gives a customer a message of a kind, once for an occasion, and a code if the kind has a campaign. deed has what
-// only the kind knows.
+// tell sends a message once per occasion, with a code if the automation has a campaign. The caller
+// fills in the action's kind-specific fields.
 func (p *project) tell(ctx context.Context, a *automations, kind string, who *customer, occasion string, deed shard.Deed) error {
 	on := a.Kinds[kind]
 	if !who.takes(a, kind, on.Channel) {
@@ -72,7 +72,8 @@ func (p *project) tell(ctx context.Context, a *automations, kind string, who *cu
 	return p.give(ctx, kind, on.Campaign, nameFor(who.id), &deed)
 }
 
-// give publishes a code in the step that is the message. Who can have none is told nothing, and the project's settings say why.
+// give publishes a code atomically with the message. If none is available, no message is sent and
+// the error appears in the settings.
 func (p *project) give(ctx context.Context, kind, campaign, name string, deed *shard.Deed) error {
 	if m, ok := p.core.Catalog.View().CampaignByRef(p.ordinal, campaign); ok {
 		deed.Campaign = m.Ordinal
@@ -89,10 +90,10 @@ func (p *project) give(ctx context.Context, kind, campaign, name string, deed *s
 	if err != nil {
 		return err
 	}
-	return p.note(ctx, name, nil) // unless the publication has: of a campaign with join_once she may have her code already
+	return p.note(ctx, name, nil) // with join_once, the publication may not have recorded the name
 }
 
-// troubles are the last refusals of codes, by kind.
+// troubles holds the last publication error per automation.
 type troubles map[string]trouble
 
 type trouble struct {
@@ -117,15 +118,15 @@ func (p *project) noteTrouble(ctx context.Context, kind, why string) error {
 	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, troublesKey, d, all)
 }
 
-// hourCount is how many messages there were in an hour of the clock.
+// hourCount counts the messages in one clock hour.
 type hourCount struct {
 	Hour  int64 `json:"hour"` // since 1970
 	Count int64 `json:"count"`
-	// Last are the newest of them, so that one which is tried again counts once.
+	// Last identifies the latest messages, so that a retry counts once.
 	Last []uint64 `json:"last"`
 }
 
-// countedKept is more than are on their way at once.
+// countedKept exceeds the number of messages in flight.
 const countedKept = 16
 
 func (p *project) thisHour() (d *catalog.Document, n hourCount, err error) {
@@ -136,20 +137,20 @@ func (p *project) thisHour() (d *catalog.Document, n hourCount, err error) {
 	return d, n, err
 }
 
-// mayTell reports whether it is of use to look for what is due.
+// mayTell reports whether the hourly limit allows more messages.
 func (p *project) mayTell(a *automations) bool {
 	_, n, err := p.thisHour()
-	return err != nil || n.Count < a.AnHour // countMessage says the error
+	return err != nil || n.Count < a.AnHour // countMessage reports the error
 }
 
-// countMessage counts a message before it is given: no two leaders give more together.
+// countMessage counts a message before it is sent, so overlapping leaders cannot exceed the limit.
 func (p *project) countMessage(ctx context.Context, a *automations, name string) error {
 	mark := p.core.OwnMessage(p.ordinal, name).Key.Lo
 	d, n, err := p.thisHour()
 	switch {
 	case err != nil:
 		return err
-	case p.switchedOn(p.ordinal) != a: // a kind may have been switched off since the round began
+	case p.switchedOn(p.ordinal) != a: // the settings changed during this round
 		return errLater
 	case slices.Contains(n.Last, mark):
 		return nil

@@ -16,7 +16,8 @@ import (
 // adminsMax keeps the mails of one budget within a command.
 const adminsMax = 100
 
-// letterOfMessage is the mail to a customer. There is none if she was erased since, or has ended such messages.
+// letterOfMessage returns the customer's email, or none if they have since been erased or
+// unsubscribed.
 func (p *project) letterOfMessage(d *done) ([]*core.Letter, error) {
 	a, kind := p.switchedOn(p.ordinal), strings.TrimPrefix(d.Event, wire.EventOfAutomation)
 	who, err := p.customerOf(d.Customer)
@@ -46,7 +47,7 @@ func (p *project) letterOfMessage(d *done) ([]*core.Letter, error) {
 	return []*core.Letter{{To: who.Email, Template: kind, Language: w.language, Values: w.values, Customer: who.id}}, nil
 }
 
-// languages are hers and then the project's, as in Accept-Language.
+// languages returns the customer's language, then the project's, in Accept-Language format.
 func (who *customer) languages(a *automations) string {
 	var own string
 	if said, ok := who.Metadata.Field("language"); !ok || json.Unmarshal(said, &own) != nil || own == "" {
@@ -55,7 +56,7 @@ func (who *customer) languages(a *automations) string {
 	return own + "," + a.Language
 }
 
-// worth is what a code gives in a word; "" where that takes more.
+// worth formats a code's value, or returns "" if it is not a simple amount or percentage.
 func (p *project) worth(language string, code *shard.CodeView) string {
 	if code.IsGift {
 		if code.InPoints() {
@@ -76,7 +77,8 @@ func (p *project) worth(language string, code *shard.CodeView) string {
 	return ""
 }
 
-// lettersOfBudget are the mails to owners and admins, each in the language of her console, or else in the project's.
+// lettersOfBudget returns the emails to owners and admins, in their console language or else the
+// project's.
 func (p *project) lettersOfBudget(d *done) (letters []*core.Letter, err error) {
 	in, err := coupon.ParseCurrency(p.settings().Currency)
 	if err != nil {

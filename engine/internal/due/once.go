@@ -8,40 +8,41 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// A deed is a message that the server gives itself. The shard remembers a message in one step with what it has changed, in
-// memory and then in the history, for good (S15). So who finds no record under the name knows that nothing was done. If two find
-// none at once, their commands have one key, and meet within the life of a command (P3).
+// An action (shard.Deed) is a message from the server to itself. The shard records it permanently
+// and atomically with its change (S15), so a missing record means that it has not run. Concurrent
+// attempts share an idempotency key and fall within one command lifetime (P3).
 
-// done is a deed that the journal has.
+// done is an action found in the journal.
 type done struct {
 	rec shard.Record
 	shard.Deed
 }
 
-// find reads the deed with a name; nil if there is none. It reads what this node has: see offers.KnowsMessages.
+// find returns the named action, or nil. It reads local state; see offers.KnowsMessages.
 func (p *project) find(name string) (*done, error) {
 	d := new(done)
 	if found, err := p.offers.FindMessage(&p.call, p.core.OwnMessage(p.ordinal, name), &d.rec); !found {
 		return nil, err
 	}
-	d.Deed, _ = d.rec.Deed() // one that tells nobody anything has none
+	d.Deed, _ = d.rec.Deed() // silent actions have no payload
 	return d, nil
 }
 
-// change does a deed for which find has found nothing. do makes the change by the call that it gets, with a command of the kind.
-// With a nil deed nobody is told of more than that change.
+// change runs an action not yet recorded. do must use the given call for a command of the given
+// kind. A nil action emits no event beyond the change itself.
 func (p *project) change(name string, deed *shard.Deed, kind shard.Kind, do func(c core.Call) error) error {
 	c, m := p.call, p.core.OwnMessage(p.ordinal, name)
 	if m.By = kind; deed != nil {
 		m.Answer = shard.AppendDeed(nil, deed)
 	}
-	c.Key = fmt.Sprintf("\x00due %016x%016x", m.Key.Hi, m.Key.Lo) // no header has such a key
+	// cannot collide with a key from a header
+	c.Key = fmt.Sprintf("\x00due %016x%016x", m.Key.Hi, m.Key.Lo)
 	core.Proof(&c.Caller).Message = m
 	return do(c)
 }
 
-// note does a deed that changes nothing, and for which find has found nothing. With a nil deed only the name is taken, and
-// nobody is told.
+// note records a new action that changes nothing. A nil action only reserves the name and emits no
+// event.
 func (p *project) note(ctx context.Context, name string, deed *shard.Deed) error {
 	if err := p.core.IsFormer(ctx); err != nil {
 		return err

@@ -13,8 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// StopPage is the page on which a customer ends the messages of automations, by the name in its address. It only asks, since
-// programs open the links in mails; with stops it takes her consent back. languages are those of the reader.
+// StopPage renders the unsubscribe page for the signed name in its URL. It withdraws consent only
+// if stops is set, since scanners open links in emails. languages is the reader's Accept-Language.
 func (e *Due) StopPage(ctx context.Context, name, languages string, stops bool) (html string, err error) {
 	c := e.offers.Default()
 	customer, _, _ := strings.Cut(name, "_")
@@ -32,7 +32,7 @@ func (e *Due) StopPage(ctx context.Context, name, languages string, stops bool) 
 	project, isThere := state.CustomerProject(state.Lead(id))
 	template := mails.StoppedPage
 	switch {
-	case !isThere: // she was erased, and gets nothing
+	case !isThere: // erased, so effectively unsubscribed
 		project = c.Caller.Project
 	case !stops:
 		template = mails.StopPage
@@ -55,7 +55,7 @@ func (p *project) stop(ctx context.Context, id coupon.ID) error {
 		return offers.OrNil(&p.call, err)
 	}
 	if said, _ := who.Metadata.Field(a.Consent); string(said) == "false" {
-		return nil // whoever has the link writes nothing more by it
+		return nil // reusing the link causes no writes
 	}
 	metadata, err := json.Marshal(map[string]bool{a.Consent: false})
 	if err != nil {

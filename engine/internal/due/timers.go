@@ -8,24 +8,23 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 )
 
-// An order with a card whose hour has not come has a timer: a document that is named after the order and says a time. When
-// that has come, the order is looked at again, which sets the timer anew or deletes it.
+// An order with a scheduled card has a timer document, keyed by order ID. When it fires, the order
+// is reconciled, which resets or deletes the timer.
 
-// timer is what such a document says.
 type timer struct {
 	At int64 `json:"at"`
 }
 
-// timersSeen saves a look at all timers while none can be due.
+// timersSeen avoids scanning timers while none can be due.
 type timersSeen struct {
 	index uint64 // of the catalog
 	next  int64
 }
 
-// ringsMax bounds the orders of a round, so that those which are paid meanwhile have their turn.
+// ringsMax bounds the timers per round, so that new orders are not starved.
 const ringsMax = 200
 
-// setTimer has an order looked at again at a time; 0 is never.
+// setTimer schedules an order's reconciliation; 0 cancels it.
 func (p *project) setTimer(ctx context.Context, order string, at int64) error {
 	d, isSet := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentTimer, order)
 	switch was, ok := p.Due.timers.Of(d); {
@@ -39,7 +38,7 @@ func (p *project) setTimer(ctx context.Context, order string, at int64) error {
 	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentTimer, order, d, &timer{at})
 }
 
-// ringTimers looks at the orders whose time has come.
+// ringTimers reconciles the orders whose timers are due.
 func (p *project) ringTimers(ctx context.Context) (err error) {
 	v, now := p.core.Catalog.View(), p.now()
 	if v.Index() == p.timers.index && now < p.timers.next {

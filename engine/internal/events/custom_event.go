@@ -10,9 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// TrackEvent keeps something that a customer did outside: a visit, a subscription. It is an entry
-// of the journal, and changes nothing by itself. Referrals that succeed by it, and the points that
-// it earns, follow it (loyalty/referrals.go, loyalty/earnings_worker.go).
+// TrackEvent records a custom event in the journal. The loyalty workers then process any referral
+// conversion and points.
 func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
 	if err := e.offers.MayEdit(ctx, &c); err != nil {
 		return nil, err

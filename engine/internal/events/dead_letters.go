@@ -23,25 +23,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What is no command waits in the catalog for somebody who tries it again, or drops it. When there is no room, the source
-// waits: no message is lost.
+// Invalid messages are stored in the catalog until an operator retries or drops them. At capacity
+// the source pauses, so no message is lost.
 
-// deadLetter is what the catalog keeps of one.
 type deadLetter struct {
 	MessageID string `json:"message_id,omitempty"`
 	KnownBy   string `json:"known_by,omitempty"`
 	Type      string `json:"type,omitempty"`
 	Reason    string `json:"reason"`
-	Packed    []byte `json:"packed"` // the body, or its beginning
+	Packed    []byte `json:"packed"` // compressed, possibly truncated body
 	Truncated bool   `json:"truncated,omitempty"`
 }
 
 const (
-	// deadLettersMax bounds those of a source: whoever has so many has one mistake, and sees it in the first.
+	// deadLettersMax is per source.
 	deadLettersMax = 1000
-	// letterPackedMax leaves room for the rest of a document, and for a byte of it in four thirds of one.
+	// letterPackedMax leaves space in the document for other fields and base64 overhead.
 	letterPackedMax = 10 << 10
-	// letterBeginning is how much a list shows of a body, and how much is kept of one that has no room.
+	// letterBeginning is the length of listed and truncated bodies.
 	letterBeginning = 4 << 10
 )
 
@@ -63,7 +62,7 @@ func (e *Events) checkDeadLetterRoom(source *catalog.Document) error {
 	return nil
 }
 
-// bury keeps a message that is no command. One that comes again is there once, or is known if somebody has dropped it.
+// bury stores an invalid message once. If it was already dropped, it is reported as a duplicate.
 func (e *Events) bury(ctx context.Context, c *core.Call, source *catalog.Document, m *inMessage, why error) (outcome string, err error) {
 	body, ok := e.sources.bodies.Of(source)
 	if !ok {
@@ -96,13 +95,14 @@ func (e *Events) bury(ctx context.Context, c *core.Call, source *catalog.Documen
 	return messageDead, nil
 }
 
-// dropped is what says that a dead letter with a key was dropped. Its id may come again, with a command.
+// dropped returns the tombstone of a dropped dead letter. The message ID remains usable for a valid
+// command.
 func (e *Events) dropped(project uint32, key string) *core.Message {
 	return e.core.MessageOf(project, "dropped "+key, nil)
 }
 
-// textOf is what a message is known by that has neither an id nor a place: it comes again with each connection that ends before
-// the queue was told, and is one letter all the same.
+// textOf identifies a message without an ID or position, so that redeliveries yield one dead
+// letter.
 func textOf(subject string, body []byte) string {
 	h := sha256.New()
 	_, _ = fmt.Fprintf(h, "%d %s", len(subject), subject) // never fails
@@ -114,18 +114,18 @@ func cut(text string, most int) string { return strings.ToValidUTF8(text[:min(le
 
 func pack(body []byte) []byte {
 	var out bytes.Buffer
-	w, _ := flate.NewWriter(&out, flate.BestCompression) // the level is one of its own
-	_, _ = w.Write(body)                                 // to memory, which takes everything
+	w, _ := flate.NewWriter(&out, flate.BestCompression) // the level is valid
+	_, _ = w.Write(body)                                 // in-memory writes cannot fail
 	_ = w.Close()
 	return out.Bytes()
 }
 
-// body is what was packed, up to so many bytes: a few may have been many.
+// body decompresses the body, up to a size limit.
 func (l *deadLetter) body(most int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(l.Packed)), most))
 }
 
-// DeadLetters lists the messages of a source that are no commands, the oldest first.
+// DeadLetters lists a source's dead letters, oldest first.
 func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*wire.List[wire.DeadLetter], error) {
 	d, err := e.core.FindDocument(ctx, &c, sourceKind, source, core.RoleAdmin)
 	if err != nil {
@@ -138,7 +138,7 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 		if one.Parent != d.Ordinal || json.Unmarshal(one.Body, &l) != nil {
 			return
 		}
-		body, _ := l.body(letterBeginning) // what cannot be unpacked is left out
+		body, _ := l.body(letterBeginning) // show as much as decompresses
 		if !readsData {                    // all three may quote codes and customers
 			body, l.MessageID, l.Reason = nil, "", ""
 		}
@@ -149,13 +149,12 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 	return out, nil
 }
 
-// pinField is the field pin with its value, also in a text that is cut off or no JSON.
+// pinField matches a pin field, even in truncated or invalid JSON.
 var pinField = regexp.MustCompile(`(?i)("pin"\s*:\s*)(?:"(?:[^"\\]|\\.)*"?|[\w.]+)`)
 
-// withoutPINs is what is shown of a message. The letter keeps its PINs, to be tried again.
+// withoutPINs masks PINs for display. The stored body keeps them for retries.
 func withoutPINs(body string) string { return pinField.ReplaceAllString(body, `$1"…"`) }
 
-// findLetter finds a dead letter of a source.
 func (e *Events) findLetter(ctx context.Context, c *core.Call, source, id string) (of, letter *catalog.Document, err error) {
 	if of, err = e.core.FindDocument(ctx, c, sourceKind, source, core.RoleAdmin); err != nil {
 		return nil, nil, err
@@ -167,7 +166,7 @@ func (e *Events) findLetter(ctx context.Context, c *core.Call, source, id string
 	return of, letter, err
 }
 
-// DropDeadLetter forgets one.
+// DropDeadLetter discards a dead letter.
 func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id string) error {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err
@@ -177,7 +176,8 @@ func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id str
 		return err
 	}
 	var l deadLetter
-	if json.Unmarshal(d.Body, &l) != nil || !strings.HasPrefix(l.KnownBy, knownByText) { // another message may say the same
+	// another message may have the same content
+	if json.Unmarshal(d.Body, &l) != nil || !strings.HasPrefix(l.KnownBy, knownByText) {
 		if err := e.offers.RememberMessage(ctx, &c, e.dropped(d.Project, d.Key), nil); err != nil {
 			return err
 		}
@@ -185,8 +185,8 @@ func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id str
 	return e.core.DeleteDocument(ctx, &c, letterKind, id)
 }
 
-// RetryDeadLetter carries one out, with the rights of its source. It is over when the command has an answer, which may be a refusal:
-// then that is the error.
+// RetryDeadLetter executes a dead letter with its source's permissions. It is deleted once the
+// command is applied or declined; a decline is returned as the error.
 func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id string) error {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err

@@ -11,23 +11,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Events does for one engine what the package promises.
+// Events is the event service of one engine.
 type Events struct {
 	core   *core.Core
 	node   *node.Node
 	offers *offers.Offers
 
-	// Tells the admins by mail, with a link to a page of the console. Without it nobody is told.
+	// Tells emails the admins a link to a console page. The default does nothing.
 	Tells func(ctx context.Context, template, page string, values map[string]string)
-	// Referral and EventCard find the referral that succeeds by an event, and the card that it is about. Without them
-	// there is none.
+	// Referral and EventCard resolve a custom event's referral and loyalty card. The defaults
+	// return nil.
 	Referral  func(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.Referred, error)
 	EventCard func(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.CodePlace, error)
 
-	// ActsAs returns who has the rights of an access key of a project, by its id, while it is in force. Without it nobody has.
+	// ActsAs returns a caller with the permissions of an active API key. The default finds none.
 	ActsAs func(project uint32, key string) (core.Caller, bool)
 
-	// Queues opens the queues of sinks; nil sends nothing to any. One that is a SourceOpener opens those of sources, too.
+	// Queues opens sinks, and sources if it implements SourceOpener. Nil disables both.
 	Queues SinkOpener
 
 	webhookQueue webhookQueue
@@ -38,7 +38,7 @@ type Events struct {
 	listeners    listeners
 }
 
-// New returns it for what is on offer. to is nil where no webhooks are sent.
+// New returns the event service. A nil sender disables webhooks.
 func New(c *core.Core, n *node.Node, o *offers.Offers, to WebhookSender) *Events {
 	e := &Events{core: c, node: n, offers: o,
 		Tells: func(context.Context, string, string, map[string]string) {},

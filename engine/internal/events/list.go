@@ -11,9 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Events are the journals of the shards and of the catalog, as one stream: in
-// order within each, by time between them, at least once, resumable by a cursor
-// that names how far each was read.
+// The event stream merges the shard and catalog journals by time, preserving the order within each.
+// A cursor holds one position per journal.
 
 func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor, error) {
 	at := make(offers.EventCursor, 1+len(e.core.Shards))
@@ -40,18 +39,18 @@ func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor
 		}
 		at[i], b = v, b[n:]
 	}
-	if len(b) > 0 || e.node.Recovery != nil && e.endsBefore(at) { // its logs were joined; the generations change when it is ended
+	// logs were merged, or recovery has yet to change the generation
+	if len(b) > 0 || e.node.Recovery != nil && e.endsBefore(at) {
 		return restored()
 	}
 	return at, nil
 }
 
-// eventLooksMax bounds the records that one call looks at, most of which may be
-// another project's: some milliseconds. A page may then be short, or empty, and
-// still have more behind it.
+// eventLooksMax bounds the records scanned per call to a few milliseconds. Most may belong to other
+// projects, so a short or empty page does not imply the end.
 const eventLooksMax = 10_000
 
-// eventsBehind reports whether any journal goes on behind a cursor.
+// eventsBehind reports whether any journal has records after the cursor.
 func (e *Events) eventsBehind(at offers.EventCursor) bool {
 	if at[0] < e.core.Catalog.View().JournalLast() {
 		return true
@@ -64,7 +63,7 @@ func (e *Events) eventsBehind(at offers.EventCursor) bool {
 	return false
 }
 
-// endsBefore reports whether a journal has not come as far as a cursor.
+// endsBefore reports whether the cursor is past the end of any journal.
 func (e *Events) endsBefore(at offers.EventCursor) bool {
 	before := at[0] > e.core.Catalog.View().JournalLast()
 	for i, g := range e.core.Shards {
@@ -123,14 +122,14 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 			if err != nil {
 				err = offers.HistoryError(&c, err)
 			} else {
-				err = e.offers.StillOpen(&c) // asked behind the look: what came after the secret's end is nobody's
+				err = e.offers.StillOpen(&c) // check after reading, so no event follows a revocation
 			}
 			if err != nil {
 				done()
 				return err
 			}
 			if journal == noJournal && looked >= eventLooksMax && ctx.Err() == nil && e.core.Running.Err() == nil {
-				continue // nothing for this caller so far, and more behind it
+				continue // scan limit reached
 			}
 			if journal == noJournal {
 				break
@@ -160,10 +159,9 @@ var errNoEvent = errors.New("no event")
 
 const noJournal = -1
 
-// nextEvent counts the records it looks at, and stops at eventLooksMax. It takes
-// the oldest event of the caller's project that is behind the
-// cursor, and moves the cursor past it. It says which part of the cursor is the event's journal,
-// or noJournal if there is no event. An error is that of the history.
+// nextEvent returns the project's oldest event after at, with its journal index or noJournal, and
+// advances at. It adds to the scan count and stops at eventLooksMax. Errors are history read
+// errors.
 func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, looked *int) (event wire.Event, journal int, err error) {
 	journal = noJournal
 	for i := range at {
@@ -182,8 +180,8 @@ func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, looked *int) (ev
 	return event, journal, nil
 }
 
-// eventAt reads an event again by its journal and its place there. False: it is not kept any more. before is
-// the cursor by which Events begins with it.
+// eventAt rereads an event by journal and sequence. ok is false if it is no longer retained. before
+// is the cursor that precedes it.
 func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Event, before string, ok bool, err error) {
 	at, looked := make(offers.EventCursor, 1+len(e.core.Shards)), 0
 	at[journal] = seq - 1
@@ -198,8 +196,7 @@ func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Even
 	return event, e.offers.CursorAt(journal, seq-1, int64(event.CreatedAt)), true, nil
 }
 
-// peekEvent looks at the next event of one journal, passing over what is not
-// for this caller.
+// peekEvent returns the next event of one journal, skipping records not visible to the caller.
 func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, looked *int) (wire.Event, error) {
 	if i == 0 {
 		return e.peekCatalog(c, at)

@@ -15,19 +15,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What webhooks and sinks have in common.
-
-// allEvents stands for every type.
 const allEvents = "*"
 
-// isFor reports whether an event is of one of the types. Those of history go to whom asks for them.
+// isFor reports whether an event has one of the types. Historical events match only if past is set.
 func isFor(types []string, past bool, event *wire.Event) bool {
 	return (past || !event.Data.Past) && (slices.Contains(types, event.Type) || slices.Contains(types, allEvents))
 }
 
 func sortedOnce(texts []string) []string { return slices.Compact(slices.Sorted(slices.Values(texts))) }
 
-// checkTypes refuses types that no event has.
 func checkTypes(c *core.Call, types []string) error {
 	if len(types) == 0 {
 		return core.Field(c, wire.KeyInvalidPayload, "events", "must list at least one event type, or * for all")
@@ -40,13 +36,13 @@ func checkTypes(c *core.Call, types []string) error {
 	return nil
 }
 
-// serving knows the documents that this node sends events for, by their ordinals.
+// serving tracks the documents that have a worker on this node.
 type serving struct {
 	mu   sync.Mutex
 	busy map[uint32]bool // guarded by mu
 }
 
-// take reports whether nobody sends for it yet.
+// take claims a document, or returns false if it already has a worker.
 func (s *serving) take(ordinal uint32) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -66,8 +62,8 @@ func (s *serving) leave(ordinal uint32) {
 	delete(s.busy, ordinal)
 }
 
-// serveAll has a goroutine for each document of a kind that is served, until ctx ends and all of them have. serve returns nil
-// for one that is not.
+// serveAll runs one worker per document of a kind until ctx ends, then waits for them. serve
+// returns nil to skip a document.
 func (e *Events) serveAll(ctx context.Context, kind catalog.DocumentKind, serve func(*catalog.Document) func()) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
@@ -93,19 +89,20 @@ func (e *Events) serveAll(ctx context.Context, kind catalog.DocumentKind, serve 
 	}
 }
 
-// trouble is what is known of a queue that cannot be used now.
+// trouble is the backoff state of a failing queue.
 type trouble struct {
-	// Failing is since when, Tries how often it was tried since, and Next when it is tried again.
+	// Failing is the time of the first failure, Tries the attempts since, and Next the time of the
+	// next one.
 	Failing int64  `json:"failing,omitempty"`
 	Tries   int    `json:"tries,omitempty"`
 	Next    int64  `json:"next,omitempty"`
 	Error   string `json:"error,omitempty"`
 }
 
-// sinkPauseMost is the longest pause between two tries: a queue that is back is served soon.
+// sinkPauseMost is short so that recovery is prompt.
 const sinkPauseMost = time.Minute
 
-// fails notes a failure, and leaves the queue alone for a moment.
+// fails records a failure and schedules the retry.
 func (t *trouble) fails(now int64, err error) {
 	if t.Failing == 0 {
 		t.Failing = now
@@ -114,7 +111,6 @@ func (t *trouble) fails(now int64, err error) {
 	t.Next, t.Error = now+min(core.SendPause(t.Tries), sinkPauseMost).Milliseconds(), core.SendError(err.Error())
 }
 
-// works ends what is said of a failure.
 func (t *trouble) works() { *t = trouble{} }
 
 // isCurrent reports that a document has not changed since it was read.
@@ -123,8 +119,7 @@ func (e *Events) isCurrent(d *catalog.Document) bool {
 	return now != nil && now.Version == d.Version
 }
 
-// putState writes down how far the node has come with a document: in another one of this kind, whose ordinal and version it
-// follows.
+// putState stores a worker's state in a child document and updates *ordinal and *version.
 func (e *Events) putState(ctx context.Context, of *catalog.Document, kind catalog.DocumentKind, text []byte, ordinal *uint32, version *uint64) error {
 	put := &catalog.PutDocument{Project: of.Project, Kind: kind, Document: *ordinal, Basis: *version, Key: of.ID, Body: text}
 	if *ordinal == 0 {
@@ -142,7 +137,7 @@ func (e *Events) putState(ctx context.Context, of *catalog.Document, kind catalo
 	return nil
 }
 
-// newTotal is a counter by outcome, which shows all of them from the beginning.
+// newTotal returns a counter with every outcome initialized to zero.
 func newTotal(reg prometheus.Registerer, opts prometheus.CounterOpts, outcomes ...string) *prometheus.CounterVec {
 	if reg == nil {
 		reg = prometheus.NewRegistry()

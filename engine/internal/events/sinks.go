@@ -14,19 +14,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A sink is a queue of the shop that gets the events of a project in their order. The journal is what waits, as for
-// webhooks: sinks_line.go reads it and publishes, sinks_state.go remembers how far that has come.
+// A sink publishes a project's events, in order, to an external queue. The journal serves as the
+// outbox.
 
-// SinkOpener knows where queues may be.
+// SinkOpener validates sink addresses and connects to them.
 type SinkOpener interface {
-	// CheckSink returns why nothing can be sent to a queue.
+	// CheckSink validates a sink's settings.
 	CheckSink(s *sinks.Settings) error
 	OpenSink(ctx context.Context, s *sinks.Settings) (sinks.Sink, error)
 	// OpenTables is OpenSink for a database, whose tables belong to one sink.
 	OpenTables(ctx context.Context, s *sinks.Settings, sink string) (sinks.Tables, error)
 }
 
-// sinkBody is what the catalog keeps of a sink.
 type sinkBody struct {
 	Name string `json:"name"`
 	sinks.Settings
@@ -35,29 +34,28 @@ type sinkBody struct {
 	Active    bool     `json:"active"`
 	Past      bool     `json:"past,omitempty"`
 	Pipeline  bool     `json:"pipeline,omitempty"` // needs format 4
-	// From is behind which event it begins.
+	// From is the starting cursor.
 	From   string      `json:"from"`
 	Replay *sinkReplay `json:"replay,omitempty"`
 }
 
-// sinkReplay is what somebody has asked to be sent once more.
+// sinkReplay is a request to resend a range of events.
 type sinkReplay struct {
 	From  string `json:"from"`
-	Until int64  `json:"until,omitempty"` // 0: up to what happens then
-	Asked int64  `json:"asked"`           // sets one apart from the next
+	Until int64  `json:"until,omitempty"` // 0 means no upper bound
+	Asked int64  `json:"asked"`           // request time, which identifies the replay
 }
 
-// wants reports whether an event is for the sink.
 func (b *sinkBody) wants(event *wire.Event) bool {
 	return isFor(b.Events, b.Past, event) && (len(b.Campaigns) == 0 || slices.Contains(b.Campaigns, event.Data.CampaignID))
 }
 
-// sinksMax bounds those of a project: each reads all of its events.
+// sinksMax is per project. Each sink reads all events.
 const sinksMax = 20
 
 var sinkKind = core.DocumentKind{Kind: catalog.DocumentSink, Name: "sink", Op: core.OpSink, Invalid: wire.KeyInvalidPayload}
 
-// Sinks lists those of the project.
+// Sinks lists the project's sinks.
 func (e *Events) Sinks(ctx context.Context, c core.Call) (*wire.List[wire.Sink], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -70,7 +68,7 @@ func (e *Events) Sinks(ctx context.Context, c core.Call) (*wire.List[wire.Sink],
 	return out, nil
 }
 
-// Sink reads one.
+// Sink returns a sink.
 func (e *Events) Sink(ctx context.Context, c core.Call, id string) (*wire.Sink, error) {
 	d, err := e.core.FindDocument(ctx, &c, sinkKind, id, core.RoleAdmin)
 	if err != nil {
@@ -79,7 +77,7 @@ func (e *Events) Sink(ctx context.Context, c core.Call, id string) (*wire.Sink, 
 	return e.renderSink(d), nil
 }
 
-// CreateSink begins with what happens from now on.
+// CreateSink creates a sink for future events.
 func (e *Events) CreateSink(ctx context.Context, c core.Call, req *wire.SinkPut) (*wire.Sink, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -102,12 +100,12 @@ func (e *Events) CreateSink(ctx context.Context, c core.Call, req *wire.SinkPut)
 	return e.renderSink(d), nil
 }
 
-// UpdateSink changes what the request names. One that is switched on again goes on where it was.
+// UpdateSink updates the fields set in req. A re-enabled sink resumes at its last position.
 func (e *Events) UpdateSink(ctx context.Context, c core.Call, id string, req *wire.SinkPut) (*wire.Sink, error) {
 	return e.editSink(ctx, c, id, req, func(body *sinkBody) error { return e.changeSink(ctx, &c, body, req) })
 }
 
-// ReplaySink sends what has happened in a time once more, and then goes on.
+// ReplaySink resends the events of a time range, then resumes.
 func (e *Events) ReplaySink(ctx context.Context, c core.Call, id string, req *wire.SinkReplay) (*wire.Sink, error) {
 	return e.editSink(ctx, c, id, req, func(body *sinkBody) error {
 		if err := e.requireProjectAdmin(&c); err != nil {
@@ -147,7 +145,6 @@ func (e *Events) editSink(ctx context.Context, c core.Call, id string, said any,
 	return e.renderSink(d), nil
 }
 
-// changeSink puts what a request names into a sink.
 func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, req *wire.SinkPut) error {
 	if e.Queues == nil {
 		return core.Fail(c, wire.KeyNotSupported, "Sinks are disabled on this server")
@@ -206,7 +203,7 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 	return err
 }
 
-// DeleteSink ends a sink.
+// DeleteSink deletes a sink.
 func (e *Events) DeleteSink(ctx context.Context, c core.Call, id string) error {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err

@@ -22,23 +22,20 @@ import (
 // whole batch is confirmed. sinks_publish.go sends a batch.
 
 const (
-	// sinkBatch is how many events are published before the place is moved, and sent again after a crash.
+	// sinkBatch is the number of events published before the position advances.
 	sinkBatch = 1024
-	// sinkAnswer is how long a queue may take for one.
+	// sinkAnswer bounds connecting and each publish.
 	sinkAnswer = 20 * time.Second
 	// sinkNotifyAfter is how long a sink fails before admins are emailed.
 	sinkNotifyAfter = 15 * time.Minute
-	// sinkNoted is how long a place need not be written down.
-	sinkNoted = 2 * time.Second
+	sinkNoted       = 2 * time.Second
 )
 
-// sinkQueue is what a node knows of its sinks.
 type sinkQueue struct {
 	total  *prometheus.CounterVec // by outcome
 	bodies core.DocumentCache[sinkBody]
 }
 
-// runSinks runs until ctx ends.
 func (e *Events) runSinks(ctx context.Context) {
 	if e.Queues != nil {
 		e.serveAll(ctx, catalog.DocumentSink, func(d *catalog.Document) func() {
@@ -54,7 +51,7 @@ func (e *Events) runSinks(ctx context.Context) {
 	}
 }
 
-// sinkLine is what the leader has of a sink that it serves. One goroutine uses it.
+// sinkLine publishes to one sink on the leader. It is owned by one goroutine.
 type sinkLine struct {
 	e     *Events
 	d     *catalog.Document
@@ -62,7 +59,7 @@ type sinkLine struct {
 	state *sinkState
 	at    offers.EventCursor
 	to    sinks.Sink // nil while there is no connection
-	// rest are events before at that have not arrived, and until is when the newest of them happened.
+	// rest holds the undelivered events before at; until is the time of the newest.
 	rest  []*sinks.Message
 	until int64
 	ahead *sinkPage // the batch after at, if it has been prefetched
@@ -71,20 +68,19 @@ type sinkLine struct {
 	written time.Time
 }
 
-// serveSink publishes events until ctx ends, or until the sink is another one.
+// serveSink publishes events until ctx ends or the sink changes.
 func (e *Events) serveSink(ctx context.Context, d *catalog.Document, body *sinkBody) {
 	l := &sinkLine{e: e, d: d, body: body, state: e.sinkState(d, body), written: time.Now()}
 	if !l.open(ctx) {
-		return // it is tried again
+		return
 	}
 	defer l.close()
 	l.serve(ctx, l.step)
 }
 
-// serve takes one step after the other until ctx ends, or until the sink is another one. A step reports whether there may be
-// more to do at once.
+// serve calls step until ctx ends or the sink changes. step reports whether more work may be ready.
 func (l *sinkLine) serve(ctx context.Context, step func(context.Context) (more bool)) {
-	l.state.Next = 0 // who has corrected a mistake wants to see it
+	l.state.Next = 0 // retry immediately after a configuration change
 	t := time.NewTicker(webhooksEvery)
 	defer t.Stop()
 	for ctx.Err() == nil && l.e.isCurrent(l.d) {
@@ -102,7 +98,7 @@ func (l *sinkLine) serve(ctx context.Context, step func(context.Context) (more b
 	}
 }
 
-// open finds the place where the last leader stopped, or where a replay begins.
+// open restores the stored position or starts a replay.
 func (l *sinkLine) open(ctx context.Context) bool {
 	if r := l.body.Replay; r != nil && r.Asked != l.state.Replay {
 		l.state.Replay, l.state.Back, l.state.End = r.Asked, cmp.Or(l.state.Back, l.state.Read), r.Until
@@ -122,7 +118,7 @@ func (l *sinkLine) open(ctx context.Context) bool {
 		l.at, err = l.e.parseEventCursor(&c, now)
 	}
 	if err != nil {
-		return false // this node stops, or cannot read
+		return false // shutting down, or reads are unavailable
 	}
 	l.e.core.Log.Warn("sink restarted: events after its position were lost", "sink", l.d.ID)
 	l.changed = true
@@ -211,15 +207,15 @@ func (l *sinkLine) readPage() *sinkPage {
 	return p
 }
 
-// endReplay goes on where the sink was before.
+// endReplay returns to the position from before the replay.
 func (l *sinkLine) endReplay(c *core.Call) {
-	if at, err := l.e.parseEventCursor(c, l.state.Back); err == nil { // else a restore has come between, and all is behind it
+	if at, err := l.e.parseEventCursor(c, l.state.Back); err == nil { // a restore invalidates the saved cursor
 		l.at = at
 	}
 	l.state.Back, l.state.End, l.changed = "", 0, true
 }
 
-// orderKey is the same for all events of a code, or else of an order, a customer or a campaign: these keep their order.
+// orderKey returns the key within which events stay ordered.
 func orderKey(d *wire.EventData) string {
 	return cmp.Or(d.VoucherID, d.OrderSourceID, d.OrderID, d.CustomerID, d.CampaignID, d.MessageID)
 }
@@ -249,11 +245,11 @@ func (l *sinkLine) refuse(id, eventType, reason string) {
 	l.changed = true
 }
 
-// fail notes that events have not arrived, and leaves the queue alone for a moment.
+// fail disconnects and backs off after a failed delivery.
 func (l *sinkLine) fail(ctx context.Context, err error) {
 	l.close()
 	if ctx.Err() != nil {
-		return // we have ended it
+		return
 	}
 	l.e.sinks.total.WithLabelValues("failed").Inc()
 	now := l.e.core.Clock.UnixMilli()
@@ -273,7 +269,7 @@ func (l *sinkLine) close() {
 	}
 }
 
-// keep writes down how far the sink has come, if it is time for that.
+// keep stores the state if a checkpoint is due.
 func (l *sinkLine) keep(ctx context.Context) {
 	if l.changed && time.Since(l.written) > sinkNoted {
 		l.write(ctx)

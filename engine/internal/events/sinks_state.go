@@ -8,14 +8,15 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 )
 
-// sinkState is how far a sink has come: a document of the catalog, so that another leader goes on there. It is written
-// down now and then. After a crash some events are sent again, and none is left out.
+// sinkState is a sink's progress, checkpointed in the catalog for the next leader. A crash may
+// resend events but skips none.
 type sinkState struct {
-	// Read is up to where all events have arrived.
+	// Read is the cursor up to which all events were delivered.
 	Read  string `json:"read"`
 	Sent  int64  `json:"sent,omitempty"`
-	Until int64  `json:"until,omitempty"` // when the newest event happened that has arrived
-	// Replay is the one that was begun last (sinkReplay.Asked). Back is where the sink goes on after it, and End when it ends.
+	Until int64  `json:"until,omitempty"` // time of the newest delivered event
+	// Replay identifies the last replay started (sinkReplay.Asked). Back is the cursor to resume
+	// at, and End the replay's upper bound.
 	Replay int64  `json:"replay,omitempty"`
 	Back   string `json:"back,omitempty"`
 	End    int64  `json:"end,omitempty"`
@@ -27,7 +28,7 @@ type sinkState struct {
 	ordinal uint32
 }
 
-// sinkRefused is an event that the queue will never take.
+// sinkRefused is a permanently rejected event.
 type sinkRefused struct {
 	ID     string `json:"id"`
 	Type   string `json:"type"`
@@ -35,7 +36,6 @@ type sinkRefused struct {
 	Reason string `json:"reason"`
 }
 
-// sinkRefusedMax is how many of them one sees.
 const sinkRefusedMax = 50
 
 func (s *sinkState) refuse(r sinkRefused) {
@@ -43,7 +43,6 @@ func (s *sinkState) refuse(r sinkRefused) {
 	s.Refused = slices.Clone(s.Refused[max(0, len(s.Refused)-sinkRefusedMax):])
 }
 
-// sinkState reads how far a sink has come.
 func (e *Events) sinkState(d *catalog.Document, body *sinkBody) *sinkState {
 	state := &sinkState{Read: body.From}
 	if known, ok := e.core.Catalog.View().DocumentByRef(d.Project, catalog.DocumentSinkState, d.ID); ok {
@@ -56,7 +55,7 @@ func (e *Events) sinkState(d *catalog.Document, body *sinkBody) *sinkState {
 	return state
 }
 
-// putSinkState writes it down. Only the node that sends does.
+// putSinkState stores the state. Only the sending node calls it.
 func (e *Events) putSinkState(ctx context.Context, d *catalog.Document, state *sinkState) error {
 	text, err := json.Marshal(state)
 	if err != nil {

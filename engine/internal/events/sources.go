@@ -14,42 +14,39 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A source is a queue of the shop whose messages are commands. sources_line.go reads it, sources_message.go carries a message
-// out, dead_letters.go has what is no command.
+// A source is an external queue whose messages are commands.
 
-// SourceOpener knows the queues that commands come from.
+// SourceOpener validates source addresses and connects to them.
 type SourceOpener interface {
-	// CheckSource returns why nothing can come from a queue.
+	// CheckSource validates a source's settings.
 	CheckSource(s *sinks.Settings) error
 	OpenSource(ctx context.Context, s *sinks.Settings, from sinks.From) (sinks.Source, error)
 }
 
-// sourceBody is what the catalog keeps of a source.
 type sourceBody struct {
 	Name string `json:"name"`
 	sinks.Settings
-	KeyID  string `json:"key_id"` // whose rights the commands have
+	KeyID  string `json:"key_id"` // commands run with this key's permissions
 	Active bool   `json:"active"`
-	// Generation is that of the catalog in which it was switched on. A restored directory has another: the server that it was
-	// copied from may still read the queue, and each message has one reader.
+	// Generation is the catalog generation in which the source was enabled. A restore changes it,
+	// which pauses the source: the original server may still be consuming the queue.
 	Generation uint16 `json:"generation,omitempty"`
 	// RequireIDs rejects commands without an ID that can move money. Format 4, like Resume.
 	RequireIDs bool            `json:"require_ids,omitempty"`
 	Resume     *streamDecision `json:"resume,omitempty"`
 }
 
-// errRestored is why a source is off that nobody has switched off.
+// errRestored is reported for a source paused by a restore.
 const errRestored = "restored: switch it on when nobody else reads this queue"
 
-// defaultSourceSubject is for who names none.
 const defaultSourceSubject = "commands"
 
-// sourcesMax bounds those of a project: each has a connection and some messages in memory.
+// sourcesMax is per project. Each source holds a connection and a batch in memory.
 const sourcesMax = 20
 
 var sourceKind = core.DocumentKind{Kind: catalog.DocumentSource, Name: "source", Op: core.OpSource, Invalid: wire.KeyInvalidPayload}
 
-// Sources lists those of the project.
+// Sources lists the project's sources.
 func (e *Events) Sources(ctx context.Context, c core.Call) (*wire.List[wire.Source], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -62,7 +59,7 @@ func (e *Events) Sources(ctx context.Context, c core.Call) (*wire.List[wire.Sour
 	return out, nil
 }
 
-// Source reads one.
+// Source returns a source.
 func (e *Events) Source(ctx context.Context, c core.Call, id string) (*wire.Source, error) {
 	d, err := e.core.FindDocument(ctx, &c, sourceKind, id, core.RoleAdmin)
 	if err != nil {
@@ -71,7 +68,7 @@ func (e *Events) Source(ctx context.Context, c core.Call, id string) (*wire.Sour
 	return e.renderSource(d), nil
 }
 
-// CreateSource begins with the first message that is there.
+// CreateSource creates a source that starts at the queue's oldest message.
 func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.SourcePut) (*wire.Source, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -103,7 +100,7 @@ func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.Source
 	return e.renderSource(d), nil
 }
 
-// UpdateSource changes what the request names. One that is switched on again goes on where it was.
+// UpdateSource updates the fields set in req. A re-enabled source resumes at its last position.
 func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *wire.SourcePut) (*wire.Source, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -131,7 +128,6 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 	return e.renderSource(d), nil
 }
 
-// changeSource puts what a request names into a source.
 func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePut) error {
 	opener, ok := e.Queues.(SourceOpener)
 	if !ok {
@@ -166,7 +162,7 @@ func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePu
 
 func (e *Events) generation() uint16 { return e.core.Catalog.View().Cluster().Generation }
 
-// DeleteSource ends a source, with its dead letters.
+// DeleteSource deletes a source and its dead letters.
 func (e *Events) DeleteSource(ctx context.Context, c core.Call, id string) error {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err
@@ -197,14 +193,14 @@ func (e *Events) renderSource(d *catalog.Document) *wire.Source {
 	return out
 }
 
-// sourceState is how far a source has come: a document of the catalog, so that another leader goes on there.
+// sourceState is a source's progress, checkpointed in the catalog for the next leader.
 type sourceState struct {
 	Place   string `json:"place,omitempty"` // see sinks.Source
 	Taken   int64  `json:"taken,omitempty"`
 	Refused int64  `json:"refused,omitempty"`
 	Known   int64  `json:"known,omitempty"`
-	At      int64  `json:"at,omitempty"`   // when the newest message came
-	Told    int64  `json:"told,omitempty"` // when a mail said that it has stopped
+	At      int64  `json:"at,omitempty"`   // time of the last message
+	Told    int64  `json:"told,omitempty"` // when admins were last emailed
 	// Streams are the identities of the streams read so far, the current one first.
 	Streams []string `json:"streams,omitempty"`
 	trouble

@@ -16,22 +16,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The leader of the catalog reads each source in batches. What is about one order, code or customer is carried out in its
-// order, and everything else side by side. The queue is told when all of a batch is durable. So whatever dies, some messages
-// come again, and none is lost; those that come again are known (sources_message.go).
+// The catalog leader reads each source in batches. Messages for the same order, code or customer
+// run in order, and others concurrently. A batch is acknowledged once it is durable, so a crash
+// causes only redeliveries, which are deduplicated.
 
 const (
-	// sourceBatch is how many messages are read before the queue is told, and come again after a crash.
+	// sourceBatch is the number of messages per acknowledgment.
 	sourceBatch = 1024
-	// sourceWorkers is how many commands are on their way at once: they share each write to the disk, and leave most
-	// places to requests of others.
+	// sourceWorkers bounds concurrent commands: enough to share disk writes while leaving most
+	// capacity to other requests.
 	sourceWorkers = 128
 )
 
-// Carrier carries a command out as if it were a request of the caller's, with a key for retries.
+// Carrier executes a command as an API request by the caller, with an idempotency key.
 type Carrier func(ctx context.Context, c core.Caller, key string, cmd *wire.Command) error
 
-// sourceQueue is what a node knows of its sources.
 type sourceQueue struct {
 	total  *prometheus.CounterVec // by outcome
 	bodies core.DocumentCache[sourceBody]
@@ -39,7 +38,7 @@ type sourceQueue struct {
 	carry  Carrier // guarded by mu; nil until there is a server
 }
 
-// CarryOut has messages carried out from now on. Without it they wait.
+// CarryOut sets the command executor. Sources wait until it is set.
 func (e *Events) CarryOut(by Carrier) {
 	e.sources.mu.Lock()
 	defer e.sources.mu.Unlock()
@@ -52,7 +51,6 @@ func (e *Events) carrier() Carrier {
 	return e.sources.carry
 }
 
-// runSources runs until ctx ends.
 func (e *Events) runSources(ctx context.Context) {
 	opener, ok := e.Queues.(SourceOpener)
 	if !ok {
@@ -67,7 +65,7 @@ func (e *Events) runSources(ctx context.Context) {
 	})
 }
 
-// sourceLine is what the leader has of a source that it reads. One goroutine uses it.
+// sourceLine consumes one source on the leader. It is owned by one goroutine.
 type sourceLine struct {
 	e      *Events
 	d      *catalog.Document
@@ -75,7 +73,7 @@ type sourceLine struct {
 	opener SourceOpener
 	state  *sourceState
 	from   sinks.Source // nil while there is no connection
-	// rest has come from there, and is not done with.
+	// rest holds received messages that are not yet processed.
 	rest []*inMessage
 	lag  int64 // see setLag
 
@@ -83,10 +81,10 @@ type sourceLine struct {
 	written time.Time
 }
 
-// serveSource reads until ctx ends, or until the source is another one.
+// serveSource consumes messages until ctx ends or the source changes.
 func (e *Events) serveSource(ctx context.Context, opener SourceOpener, d *catalog.Document, body *sourceBody) {
 	l := &sourceLine{e: e, d: d, body: body, opener: opener, state: e.sourceState(d), written: time.Now()}
-	l.state.Next = 0 // who has corrected a mistake wants to see it
+	l.state.Next = 0 // retry immediately after a configuration change
 	defer l.close()
 	defer l.setLag(0)
 	t := time.NewTicker(webhooksEvery)
@@ -96,7 +94,7 @@ func (e *Events) serveSource(ctx context.Context, opener SourceOpener, d *catalo
 			err := l.step(ctx)
 			if err == nil {
 				l.keep(ctx)
-				continue // reading has waited
+				continue // Receive already blocks
 			}
 			l.fail(ctx, err)
 		}
@@ -124,7 +122,7 @@ func (l *sourceLine) ready() error {
 	return l.e.core.MayChange(&core.Call{Caller: caller})
 }
 
-// step carries out the next messages.
+// step processes the next batch.
 func (l *sourceLine) step(ctx context.Context) error {
 	if l.from == nil {
 		if err := l.ready(); err != nil {
@@ -157,7 +155,7 @@ func (l *sourceLine) step(ctx context.Context) error {
 			l.rest = append(l.rest, readMessage(&got[i]))
 		}
 	}
-	if !l.e.isCurrent(l.d) { // switched off, or with other rights, while we waited: what has come is for the next one
+	if !l.e.isCurrent(l.d) { // changed during Receive: leave the messages to the next worker
 		l.close()
 		return nil
 	}
@@ -178,7 +176,7 @@ func (l *sourceLine) step(ctx context.Context) error {
 	return nil
 }
 
-// take carries messages out, and returns those that have to wait, and why one of them has.
+// take executes a batch. It returns the messages to retry and the error of one of them.
 func (l *sourceLine) take(ctx context.Context, batch []*inMessage) (left []*inMessage, err error) {
 	caller, ok := l.e.ActsAs(l.d.Project, l.body.KeyID)
 	if !ok {
@@ -242,10 +240,10 @@ func (l *sourceLine) count(outcome string) {
 	}
 }
 
-// fail leaves the source alone for a moment.
+// fail records a failure and backs off.
 func (l *sourceLine) fail(ctx context.Context, err error) {
 	if ctx.Err() != nil {
-		return // we have ended it
+		return
 	}
 	l.e.sources.total.WithLabelValues("failed").Inc()
 	l.state.fails(l.e.core.Clock.UnixMilli(), err)
@@ -257,14 +255,14 @@ func (l *sourceLine) fail(ctx context.Context, err error) {
 	}
 }
 
-// stopped is why nothing is taken until somebody does something.
+// stopped pauses a source until an operator intervenes.
 type stopped string
 
 const errKeyEnded = stopped("the source's API key is expired or revoked: assign another key")
 
 func (s stopped) Error() string { return string(s) }
 
-// tell says by mail, now and then, that the source has stopped.
+// tell sends admins a rate-limited email that the source has stopped.
 func (l *sourceLine) tell(ctx context.Context) {
 	now := l.e.core.Clock.UnixMilli()
 	if l.state.Told != 0 && now-l.state.Told < webhookTold.Milliseconds() {
@@ -274,7 +272,7 @@ func (l *sourceLine) tell(ctx context.Context) {
 	l.e.Tells(ctx, mails.SourceStopped, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
 }
 
-// close forgets what has come and is not done with: it comes again.
+// close disconnects and drops unprocessed messages, which are redelivered.
 func (l *sourceLine) close() {
 	if l.from != nil {
 		l.from.Close()
@@ -282,14 +280,14 @@ func (l *sourceLine) close() {
 	}
 }
 
-// keep writes down how far the source has come, if it is time for that.
+// keep stores the state if a checkpoint is due.
 func (l *sourceLine) keep(ctx context.Context) {
 	if l.changed && time.Since(l.written) > sinkNoted {
 		l.write(ctx)
 	}
 }
 
-// write is save for progress that may be lost: keep retries it.
+// write is save for progress that may be lost; sourceLine.keep retries it.
 func (l *sourceLine) write(ctx context.Context) {
 	if err := l.save(ctx); err != nil {
 		l.e.core.Log.Debug("failed to store source position", "source", l.d.ID, "error", err)

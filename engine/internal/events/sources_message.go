@@ -15,29 +15,29 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A message is carried out once, for good:
+// Each message is executed once:
 //
-//   - Who reads the queue looks for it first: in memory, and in the whole history (offers/message.go).
-//   - The command that changes something remembers the message in the same step (shard/apply_message.go).
-//   - A message that has changed nothing is remembered by itself, before the queue is told.
-//   - Two who read at once, for a moment, do the same under the same key (P3).
+//   - The consumer first looks it up in memory and in the full history.
+//   - A command records its message atomically with its change.
+//   - A message that changes nothing is recorded separately before it is acknowledged.
+//   - Briefly overlapping consumers use the same idempotency key (P3).
 
-// inMessage is a message on its way.
+// inMessage is a message being processed.
 type inMessage struct {
 	body    []byte
-	id      string // that its sender has given it; "" for none
-	knownBy string // its id, or else its place; "" for neither
-	said    []byte // what it says, without its id
+	id      string // sender-assigned; may be empty
+	knownBy string // ID, or else position; "" for neither
+	said    []byte // canonical content, without the ID
 	command wire.Command
-	bad     string // why it is no command
+	bad     string // validation error
 
 	subject subject
-	after   []*inMessage // that are about the same
+	after   []*inMessage // predecessors with the same subject
 	over    chan struct{}
 	outcome string
-	failed  error // why it has to wait
-	tries   int   // that ended with an error of ours
-	// conflict: its key was taken, and it was looked for once more.
+	failed  error // retryable error
+	tries   int   // internal errors so far
+	// conflict is set once the lookup was repeated after a key conflict.
 	conflict bool
 }
 
@@ -50,7 +50,6 @@ const (
 
 const noID = "the message has no ID or stream position for deduplication: set id in the body, or message_id"
 
-// readMessage reads what has come.
 func readMessage(r *sinks.Received) *inMessage {
 	m := &inMessage{body: r.Body, id: r.ID}
 	m.read()
@@ -71,7 +70,7 @@ func readMessage(r *sinks.Received) *inMessage {
 	return m
 }
 
-// read reads the body. An id in it counts more than one beside it.
+// read parses the body. An ID in the body overrides one in the headers.
 func (m *inMessage) read() {
 	var fields map[string]json.RawMessage
 	if err := json.Unmarshal(m.body, &fields); err != nil || fields == nil {
@@ -86,7 +85,7 @@ func (m *inMessage) read() {
 		m.id = cmp.Or(id, m.id)
 	}
 	delete(fields, "id")
-	said, err := json.Marshal(fields) // in one order, without spaces
+	said, err := json.Marshal(fields) // sorted and compact
 	if err == nil {
 		err = json.Unmarshal(said, &m.command)
 	}
@@ -95,7 +94,7 @@ func (m *inMessage) read() {
 	}
 }
 
-// inOneOrder sorts the fields of all objects: who sends a message again may write them in another order.
+// inOneOrder sorts the fields of all objects, since a resent message may order them differently.
 func inOneOrder(text []byte) []byte {
 	var all any
 	d := json.NewDecoder(bytes.NewReader(text))
@@ -108,7 +107,6 @@ func inOneOrder(text []byte) []byte {
 	return text
 }
 
-// errWaits: another message has to be carried out first, and cannot be now.
 var errWaits = errors.New("waiting for another message")
 
 func (m *inMessage) awaitOthers() error {
@@ -121,10 +119,11 @@ func (m *inMessage) awaitOthers() error {
 	return nil
 }
 
-// errorsOfOursMax is how often a message may end with an error of ours before it is a dead letter: it holds up all behind it.
+// errorsOfOursMax bounds the attempts before a message is dead-lettered, since it blocks its
+// successors.
 const errorsOfOursMax = 10
 
-// What became of messages.
+// Message outcomes.
 const (
 	messageTaken   = "taken"
 	messageRefused = "refused"
@@ -136,8 +135,8 @@ var errOtherMessage = errors.New("another message already used this ID")
 
 var errIDRequired = errors.New(`the command has no ID, so it could be applied twice. Add a unique "id" to the message`)
 
-// carryOut does what a message says, unless it is known. It returns what became of it, and why it was refused or is no
-// command. With err it has to be tried again.
+// carryOut executes a message unless it is a duplicate. It returns the outcome and the cause of a
+// decline or dead letter. A non-nil err is retryable.
 func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage, policy dedupPolicy) (outcome string, why, err error) {
 	if m.bad != "" {
 		return messageDead, errors.New(m.bad), nil
@@ -171,7 +170,8 @@ func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage,
 	refusal := core.AsWire(&c, err)
 	info, _ := wire.Lookup(refusal.Key)
 	switch {
-	case refusal.Key == wire.KeyIdempotencyKeyConflict && !m.conflict: // another message may have had the id since we looked
+	// another message may have taken the ID since the lookup
+	case refusal.Key == wire.KeyIdempotencyKeyConflict && !m.conflict:
 		m.conflict = true
 		return e.carryOut(ctx, c.Caller, m, policy)
 	case info.Family == wire.FamilyRefusal:
@@ -186,14 +186,14 @@ func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage,
 	return "", nil, refusal
 }
 
-// answer is what the record of a refused message says, and then its event.
+// answer encodes the details for a declined message's record and event.
 func (m *inMessage) answer(refusal *wire.Error) (details []byte) {
 	var said struct {
 		Order struct {
 			SourceID string `json:"source_id"`
 		} `json:"order"`
 	}
-	_ = json.Unmarshal(m.command.Body, &said) // else it names no order
+	_ = json.Unmarshal(m.command.Body, &said) // the order is optional
 	if id := said.Order.SourceID; len(id) <= coupon.SourceIDBytesMax {
 		details = shard.AppendDetail(details, shard.TagOrderSource, []byte(id))
 	}

@@ -13,16 +13,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A message waits for those before it that are about the same. Two may call one thing by different names: an order by its
-// id, by the shop's number or by a redemption on it. So names are looked up before a batch begins. All batches before it are
-// over by then; what the batch itself makes has no other names than those in its messages.
+// A message waits for earlier ones with the same subject. A subject has aliases (an order's ID,
+// source ID and redemptions), so these are resolved before each batch. Earlier batches have
+// finished by then, and objects created within the batch have only the identifiers in its messages.
 
-// subject is what a message is about.
+// subject lists the objects that a message affects.
 type subject struct {
 	order     string
 	codes     []string
 	others    []string
-	givesBack bool // to the codes of its order
+	givesBack bool // refunds to its order's codes
 }
 
 // named is a customer, an order or a code in the body of a command.
@@ -55,7 +55,7 @@ func (e *Events) subjectOf(ctx context.Context, c *core.Call, cmd *wire.Command)
 		Customer    named   `json:"customer"`
 		Redeemables []named `json:"redeemables"`
 	}
-	_ = json.Unmarshal(cmd.Body, &body) // what cannot be read is refused, in any order
+	_ = json.Unmarshal(cmd.Body, &body) // malformed commands are rejected in any order
 	switch cmd.Type {
 	case wire.CommandPutOrder:
 		body.Order, s.givesBack = body.named, body.Status == wire.OrderCanceled
@@ -76,7 +76,7 @@ func (e *Events) subjectOf(ctx context.Context, c *core.Call, cmd *wire.Command)
 	}
 	order, codes, err := e.offers.Concerns(ctx, c, cmp.Or(body.Order.ID, s.order))
 	if offers.IsForGood(err) || core.IsKey(err, wire.KeyInternalError) {
-		return s, nil // the command meets the same, and holds up no other
+		return s, nil // the command will fail the same way; do not block others
 	}
 	if s.order = cmp.Or(order, s.order); s.givesBack {
 		s.codes = append(s.codes, codes...)
@@ -90,7 +90,8 @@ func (e *Events) namesOfCustomer(c *core.Call, said *named) (names []string) {
 	}
 	known := ""
 	who, err := e.offers.IdentifyCustomer(c, offers.ProjectOf(c, e.core.Catalog.View()), &wire.Customer{ID: said.ID, SourceID: said.SourceID, Email: said.Email, Phone: said.Phone})
-	if err == nil && who.ID != (coupon.ID{}) { // else the command is refused, or makes her
+	// otherwise the command fails or creates the customer
+	if err == nil && who.ID != (coupon.ID{}) {
 		known = e.offers.CustomerID(e.offers.LeadingID(who.ID))
 	}
 	for _, name := range [...]string{"customer " + known, "customer " + said.ID, "customer " + said.SourceID,
@@ -102,13 +103,13 @@ func (e *Events) namesOfCustomer(c *core.Call, said *named) (names []string) {
 	return names
 }
 
-// turns has the messages of a batch that were begun.
+// turns tracks the dependencies within a batch.
 type turns struct {
-	newest  map[string]*inMessage // by what they are about
-	codesOf map[string][]string   // orders
+	newest  map[string]*inMessage // by subject
+	codesOf map[string][]string   // by order
 }
 
-// begin puts a message behind the newest ones that are about the same.
+// begin makes m depend on the latest message for each of its subjects.
 func (t *turns) begin(m *inMessage) {
 	m.over, m.after, m.failed = make(chan struct{}), nil, nil
 	behind := func(kind string, names ...string) {
@@ -120,7 +121,7 @@ func (t *turns) begin(m *inMessage) {
 		}
 	}
 	s := &m.subject
-	behind("message ", m.knownBy) // one that came twice is known the second time
+	behind("message ", m.knownBy) // serialize duplicates so that the second is detected
 	behind("order ", s.order)
 	behind("code ", s.codes...)
 	behind("", s.others...)

@@ -11,17 +11,16 @@ import (
 	"github.com/scrip-engine/scrip/sinks"
 )
 
-// A database has tables of what there is, and no list of what has happened. The leader of the catalog goes through the
-// journals, notes what each record is about (tables_touched.go), and writes all of that as it is now (tables_rows.go). So
-// a record that is read twice does no harm, and a database that was away, or is new, is filled by the same way. Where it has
-// come is known to the database itself; the state of the sink repeats it for who looks.
+// A table sink replicates current state. The catalog leader collects the objects that journal
+// records touch and upserts their current rows, so replay is harmless and backfill uses the same
+// path. The position in the database is authoritative; the sink's state mirrors it for display.
 
 const (
-	// tableRows are written at once, or some more: a record of an import has up to a thousand codes.
+	// tableRows is the target batch size. An import record can add up to a thousand codes.
 	tableRows = 2000
-	// tableAnswer is how long a database may take for them.
+	// tableAnswer bounds one batch.
 	tableAnswer = 2 * time.Minute
-	// tableLook is how often a database is asked for its place while nothing is written: it may have been restored.
+	// tableLook is how often an idle sink rereads the database's position, to detect a restore.
 	tableLook = time.Minute
 )
 
@@ -30,12 +29,12 @@ type tableLine struct {
 	sinkLine
 	tables sinks.Tables // nil while there is no connection
 	place  offers.EventCursor
-	anew   bool  // what the tables have may never have happened
-	replay int64 // the one that begins with the next rows (sinkReplay.Asked); 0 for none
-	seen   int64 // when the tables were at the place
+	anew   bool  // the tables may reflect a divergent history
+	replay int64 // replay starting with the next batch (sinkReplay.Asked), or 0
+	seen   int64 // when the position was last confirmed
 }
 
-// serveTables writes changes until ctx ends, or until the sink is another one.
+// serveTables writes changes until ctx ends or the sink changes.
 func (e *Events) serveTables(ctx context.Context, d *catalog.Document, body *sinkBody) {
 	l := &tableLine{sinkLine: sinkLine{e: e, d: d, body: body, state: e.sinkState(d, body), written: time.Now()}}
 	defer l.leave()
@@ -56,7 +55,7 @@ func (l *tableLine) leave() {
 	}
 }
 
-// enter connects, and finds the place from which the tables go on.
+// enter opens the tables and loads their position.
 func (l *tableLine) enter(ctx context.Context) (err error) {
 	connecting, cancel := context.WithTimeout(ctx, sinkAnswer)
 	defer cancel()
@@ -78,7 +77,7 @@ func (l *tableLine) enter(ctx context.Context) (err error) {
 	return err
 }
 
-// next writes what has changed behind the place, and reports whether there may be more.
+// next writes the next batch and reports whether more may follow.
 func (l *tableLine) next(ctx context.Context) (more bool, err error) {
 	if now := l.e.core.Clock.UnixMilli(); now-l.seen >= tableLook.Milliseconds() {
 		l.leave()
@@ -110,7 +109,7 @@ func (l *tableLine) next(ctx context.Context) (more bool, err error) {
 	batch.Place, batch.Until, batch.Anew = l.e.offers.EventCursorText(at), time.UnixMilli(touched.until), l.anew
 	refused, err := l.tables.Put(ctx, batch)
 	if errors.Is(err, sinks.ErrMoved) {
-		l.leave() // this node may not lead any more; if it does, it goes on behind the other one
+		l.leave() // another leader wrote; reload the position
 		return true, nil
 	}
 	if err != nil {
@@ -118,7 +117,7 @@ func (l *tableLine) next(ctx context.Context) (more bool, err error) {
 	}
 	l.place, l.anew, l.seen = at, false, l.e.core.Clock.UnixMilli()
 	s := l.state
-	if l.replay != 0 { // from here on the tables know their place
+	if l.replay != 0 { // the database now holds the replay's position
 		s.Replay, l.replay = l.replay, 0
 	}
 	for _, r := range refused {

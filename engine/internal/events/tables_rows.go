@@ -15,17 +15,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// rowsOf reads what was touched as it is now.
+// rowsOf reads the current rows of the touched objects.
 func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*sinks.Batch, error) {
 	c := core.OwnCall(project)
-	c.Stale = true // the journals of this node have said what to read
+	c.Stale = true // local state is as new as the local journals
 	r := &rowReader{e: e, c: &c, v: e.core.Catalog.View(), out: new(sinks.Batch), orders: map[coupon.ID]string{}, read: map[string]bool{}}
 	r.p = r.v.Project(project)
 	for ordinal := range t.campaigns {
 		r.campaign(ordinal)
 	}
 	cards := r.codes(t)
-	if err := e.offers.AwaitViews(ctx); err != nil { // behind the look at the codes: what they hold is in the lists by now
+	if err := e.offers.AwaitViews(ctx); err != nil { // after reading the codes, so the views cover their balances
 		return nil, err
 	}
 	for id := range t.orders {
@@ -56,7 +56,7 @@ type rowReader struct {
 	v      catalog.View
 	p      *catalog.Project
 	out    *sinks.Batch
-	orders map[coupon.ID]string // the ids of orders, by a record that each has
+	orders map[coupon.ID]string // order IDs by record ID
 	read   map[string]bool      // orders that have a row
 }
 
@@ -67,7 +67,7 @@ const (
 	momentMax = 253_402_300_799_999 // 9999-12-31T23:59:59.999Z
 )
 
-// moment is an instant of the API for a column: the zero time for none.
+// moment converts Unix milliseconds to a column value. Unset and unbounded times become zero.
 func moment(ms int64) time.Time {
 	if ms == 0 || ms == shard.AlwaysFrom || ms == shard.AlwaysUntil {
 		return time.Time{}
@@ -91,7 +91,7 @@ func (r *rowReader) campaign(ordinal uint32) {
 	r.out.Campaigns = append(r.out.Campaigns, row)
 }
 
-// codes also returns the cards among them as they were looked at.
+// codes adds the code rows and returns the cards among them.
 func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 	cards := map[shard.CodePlace]*shard.CodeView{}
 	for place := range t.codes {
@@ -99,7 +99,7 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 		r.e.core.ShardOf(place.Slot).State.Look(&shard.Query{Project: r.p.Ordinal, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal, Clock: r.e.core.Clock.UnixMilli()}, &l)
 		code := &l.View
 		if !code.Found {
-			continue // it was deleted, and its campaign with it
+			continue // deleted with its campaign
 		}
 		row := sinks.Code{ID: r.e.offers.VoucherID(place.Slot, place.Ordinal), Code: string(code.Code), Type: wire.VoucherDiscount, Active: !code.Disabled && !code.Deleted,
 			Uses: code.Used, CreatedAt: moment(code.Created), Deleted: code.Deleted}
@@ -133,7 +133,7 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 func (r *rowReader) order(ctx context.Context, id coupon.ID) error {
 	o, err := r.e.offers.Order(ctx, *r.c, r.e.core.Secret.FormatID(coupon.PrefixOrder, id))
 	if core.IsKey(err, wire.KeyNotFound) {
-		return nil // nothing was sold
+		return nil // no order
 	}
 	if err != nil {
 		return err
@@ -177,7 +177,7 @@ func (r *rowReader) redemption(red *shard.Record) error {
 	return err
 }
 
-// entry is what a card's ledger has of a record.
+// entry adds a record's ledger row.
 func (r *rowReader) entry(m *moved, cards map[shard.CodePlace]*shard.CodeView) error {
 	said, ok := wire.Transaction{}, false
 	if m.issued == nil {

@@ -8,25 +8,25 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// touched is what some records are about. What is there twice is written once.
+// touched is the set of objects affected by a range of records.
 type touched struct {
-	until int64 // when the newest of them happened
+	until int64 // time of the newest record
 
 	campaigns   map[uint32]bool
 	codes       map[shard.CodePlace]bool
 	customers   map[coupon.ID]bool
-	merged      map[coupon.ID]coupon.ID // and who they are now
+	merged      map[coupon.ID]coupon.ID // to the surviving customer
 	erased      map[coupon.ID]bool
-	orders      map[coupon.ID]bool // by a record that each has
+	orders      map[coupon.ID]bool // by record ID
 	redemptions map[coupon.ID]*shard.Record
-	moved       []moved // what cards got or gave
+	moved       []moved
 }
 
-// moved is a record that a card's ledger has.
+// moved is a record that changed a card's balance.
 type moved struct {
 	g   *core.ShardGroup
 	rec *shard.Record
-	// issued is the card that an import made together with others.
+	// issued identifies the card within an import record.
 	issued *shard.CodePlace
 }
 
@@ -34,7 +34,8 @@ func (t *touched) rows() int {
 	return len(t.campaigns) + len(t.codes) + len(t.customers) + len(t.merged) + len(t.orders) + len(t.redemptions) + len(t.moved)
 }
 
-// touchedBehind reads the journals from a place on, and returns the place behind what it has read.
+// touchedBehind scans the journals after a cursor and returns the affected objects and the next
+// cursor.
 func (e *Events) touchedBehind(project uint32, from offers.EventCursor) (*touched, offers.EventCursor, error) {
 	t := &touched{campaigns: map[uint32]bool{}, codes: map[shard.CodePlace]bool{}, customers: map[coupon.ID]bool{}, merged: map[coupon.ID]coupon.ID{},
 		erased: map[coupon.ID]bool{}, orders: map[coupon.ID]bool{}, redemptions: map[coupon.ID]*shard.Record{}}
@@ -79,7 +80,7 @@ func (t *touched) catalog(v catalog.View, r *catalog.Record) {
 	}
 }
 
-// touch notes what a record of a shard is about.
+// touch adds the objects affected by rec to t.
 func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error {
 	t.until = max(t.until, rec.Stamp)
 	if rec.Campaign != 0 {
@@ -123,7 +124,7 @@ func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error 
 		return nil
 	}
 	if shard.HasField(rec.Details, shard.TagTier) || offers.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
-		return nil // no list of codes has it
+		return nil // promotion tiers are not codes
 	}
 	t.codes[place] = true
 	if rec.Flags&shard.RecordIsGift != 0 || rec.Kind == shard.KindBalance || rec.Kind == shard.KindExpire {
@@ -143,7 +144,6 @@ func (t *touched) customer(rec *shard.Record) {
 	}
 }
 
-// imported notes the codes of a chunk.
 func (t *touched) imported(g *core.ShardGroup, rec *shard.Record) {
 	for i := range uint32(rec.Uses) {
 		if slot, ordinal, ok := g.State.Place(rec.Ordinal + i); ok {

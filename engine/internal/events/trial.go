@@ -14,10 +14,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A test event goes out at once, from the node that is asked. It is in no journal, and is not tried again: nothing has happened,
-// and somebody looks at the answer.
+// Test events are sent synchronously by the node that receives the request. They are neither
+// journaled nor retried.
 
-// SendTestEvent sends an example of a type to who listens, to one receiver, or to all that want it, and says what they answered.
+// SendTestEvent sends a sample event to listening streams, one receiver or all subscribers, and
+// returns the results.
 func (e *Events) SendTestEvent(ctx context.Context, c core.Call, req *wire.TestEventSend) (*wire.TestEventSent, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -61,7 +62,8 @@ func (e *Events) SendTestEvent(ctx context.Context, c core.Call, req *wire.TestE
 	return out, nil
 }
 
-// trial returns what sends the event to a webhook or a queue; nil if it does not want it. One that was chosen gets it in any case.
+// trial returns a function that sends event to a webhook or queue, or nil if it is neither
+// subscribed nor chosen.
 func (e *Events) trial(ctx context.Context, d *catalog.Document, event wire.Event, chosen bool) func() wire.TestEventArrival {
 	if d.Kind == catalog.DocumentWebhook {
 		body, ok := e.webhookQueue.bodies.Of(d)
@@ -76,11 +78,12 @@ func (e *Events) trial(ctx context.Context, d *catalog.Document, event wire.Even
 	}
 	body, ok := e.sinks.bodies.Of(d)
 	if !ok || e.Queues == nil || body.IsTables() || !chosen && !(body.Active && isFor(body.Events, body.Past, &event)) {
-		return nil // tables have what there is, and a test event is about nothing
+		return nil // tables hold state, not events
 	}
 	return func() wire.TestEventArrival {
 		if len(body.Campaigns) > 0 && event.Data.CampaignID != "" {
-			event.Data.CampaignID = body.Campaigns[0] // its reader may know these alone
+			// the consumer may expect only these campaigns
+			event.Data.CampaignID = body.Campaigns[0]
 		}
 		began := time.Now()
 		out := wire.TestEventArrival{ID: d.ID, Object: "sink", Address: body.Address}
@@ -92,7 +95,7 @@ func (e *Events) trial(ctx context.Context, d *catalog.Document, event wire.Even
 	}
 }
 
-// testAgain returns a test event as it was sent before; nil for one that has happened.
+// testAgain rebuilds a previously sent test event. It returns nil for a real event.
 func (e *Events) testAgain(sent *webhookSent, project uint32) *wire.Event {
 	kind, known := eventtypes.Of(sent.Type)
 	if sent.Before != "" || !known {
@@ -103,7 +106,7 @@ func (e *Events) testAgain(sent *webhookSent, project uint32) *wire.Event {
 	return &event
 }
 
-// publishTrial uses a connection of its own: that of the sink belongs to the node that leads.
+// publishTrial opens its own connection, since the sink's belongs to the leader.
 func (e *Events) publishTrial(ctx context.Context, to *sinks.Settings, event *wire.Event) error {
 	ctx, cancel := context.WithTimeout(ctx, sinkAnswer)
 	defer cancel()
@@ -119,10 +122,10 @@ func (e *Events) publishTrial(ctx context.Context, to *sinks.Settings, event *wi
 	return queue.Publish(ctx, message)
 }
 
-// listenersWaiting is how many test events a stream may be behind. Somebody sends them by hand.
+// listenersWaiting is small because test events are sent manually.
 const listenersWaiting = 16
 
-// listeners are the streams of this node that want test events.
+// listeners holds this node's test event streams.
 type listeners struct {
 	mu  sync.Mutex
 	all []*listener // guarded by mu
@@ -133,7 +136,8 @@ type listener struct {
 	events  chan wire.Event
 }
 
-// tell hands an event to the streams of a project, and returns how many there are. One that is too far behind misses it.
+// tell sends an event to a project's streams and returns how many received it. Full streams are
+// skipped.
 func (l *listeners) tell(project uint32, event wire.Event) (told int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -164,7 +168,7 @@ func (l *listeners) remove(one *listener) {
 	l.all = slices.DeleteFunc(l.all, func(other *listener) bool { return other == one })
 }
 
-// FollowTestEvents delivers the test events that this node is asked for, until ctx ends or deliver fails.
+// FollowTestEvents delivers the test events requested on this node until ctx ends or deliver fails.
 func (e *Events) FollowTestEvents(ctx context.Context, c core.Call, deliver func(wire.Event) error) error {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return err

@@ -13,37 +13,35 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A webhook sends events of a project to a server of the shop. The journal is the queue: a webhook knows up to
-// where it was read, so that what waits takes no room of its own. webhooks_send.go sends.
+// A webhook sends a project's events to an HTTP endpoint. The journal is its queue, so a backlog
+// needs no extra storage.
 
-// webhookBody is what the catalog keeps of a webhook.
 type webhookBody struct {
 	URL    string   `json:"url"`
 	Events []string `json:"events"`
 	Active bool     `json:"active"`
 	Secret string   `json:"secret"`
-	// Past: it is for events of history, too.
+	// Past includes historical events.
 	Past bool `json:"past,omitempty"`
 	// Redacted is set if URL was chosen by a caller who cannot read the project's data. Format 4.
 	Redacted bool `json:"redacted,omitempty"`
-	// Former are secrets that sign beside it for a while, the newest first.
+	// Former holds previous secrets that still sign, newest first.
 	Former []formerSecret `json:"former,omitempty"`
-	// From is behind which event it begins. Why is why the server has switched it off.
+	// From is the starting cursor. webhookBody.Why is set if the server disabled the webhook.
 	From string `json:"from"`
 	Why  string `json:"why,omitempty"`
 }
 
-// wants reports whether an event is for the webhook.
 func (b *webhookBody) wants(event *wire.Event) bool {
 	return isFor(b.Events, b.Past, event)
 }
 
-// webhooksMax bounds those of a project: each reads all of its events.
+// webhooksMax is per project. Each webhook reads all events.
 const webhooksMax = 20
 
 var webhookKind = core.DocumentKind{Kind: catalog.DocumentWebhook, Name: "webhook", Op: core.OpWebhook, Invalid: wire.KeyInvalidPayload}
 
-// Webhooks lists those of the project.
+// Webhooks lists the project's webhooks.
 func (e *Events) Webhooks(ctx context.Context, c core.Call) (*wire.List[wire.Webhook], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -56,7 +54,7 @@ func (e *Events) Webhooks(ctx context.Context, c core.Call) (*wire.List[wire.Web
 	return out, nil
 }
 
-// Webhook reads one.
+// Webhook returns a webhook.
 func (e *Events) Webhook(ctx context.Context, c core.Call, id string) (*wire.Webhook, error) {
 	d, err := e.core.FindDocument(ctx, &c, webhookKind, id, core.RoleAdmin)
 	if err != nil {
@@ -65,7 +63,7 @@ func (e *Events) Webhook(ctx context.Context, c core.Call, id string) (*wire.Web
 	return e.renderWebhook(d, ""), nil
 }
 
-// CreateWebhook begins with what happens from now on.
+// CreateWebhook creates a webhook for future events.
 func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.WebhookPut) (*wire.Webhook, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -85,11 +83,11 @@ func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.Webho
 	if err != nil {
 		return nil, err
 	}
-	made, _ := e.webhookQueue.bodies.Of(d) // a retry has the first one's secret
+	made, _ := e.webhookQueue.bodies.Of(d) // a retry returns the original secret
 	return e.renderWebhook(d, made.Secret), nil
 }
 
-// UpdateWebhook changes what the request names. One that is switched on again begins with what happens from then on.
+// UpdateWebhook updates the fields set in req. A re-enabled webhook skips the events it missed.
 func (e *Events) UpdateWebhook(ctx context.Context, c core.Call, id string, req *wire.WebhookPut) (*wire.Webhook, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -115,12 +113,11 @@ func (e *Events) UpdateWebhook(ctx context.Context, c core.Call, id string, req 
 		return nil, err
 	}
 	if made, ok := e.webhookQueue.bodies.Of(d); ok && secret != "" {
-		secret = made.Secret // a retry has the first one's
+		secret = made.Secret // a retry returns the original secret
 	}
 	return e.renderWebhook(d, secret), nil
 }
 
-// changeWebhook puts what a request names into a webhook.
 func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookBody, req *wire.WebhookPut) error {
 	if e.webhookQueue.sender == nil {
 		return core.Fail(c, wire.KeyNotSupported, "Webhooks are disabled on this server")
@@ -156,7 +153,7 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	return err
 }
 
-// DeleteWebhook ends a webhook.
+// DeleteWebhook deletes a webhook.
 func (e *Events) DeleteWebhook(ctx context.Context, c core.Call, id string) error {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err
@@ -183,7 +180,7 @@ func (e *Events) renderWebhook(d *catalog.Document, secret string) *wire.Webhook
 	}
 	state := e.webhookState(d, body)
 	count, since, next := state.refused()
-	if state.Read == "" { // a leader of v1.1.0 has written it
+	if state.Read == "" { // written by v1.1.0
 		since, next = state.Failing, state.Next
 	}
 	if out.Waiting = count; since != 0 {
@@ -192,7 +189,7 @@ func (e *Events) renderWebhook(d *catalog.Document, secret string) *wire.Webhook
 	return out
 }
 
-// WebhookDeliveries lists the last events that were sent, the newest first.
+// WebhookDeliveries lists recent deliveries, newest first.
 func (e *Events) WebhookDeliveries(ctx context.Context, c core.Call, id string) (*wire.List[wire.WebhookDelivery], error) {
 	d, err := e.core.FindDocument(ctx, &c, webhookKind, id, core.RoleAdmin)
 	if err != nil {
@@ -212,7 +209,7 @@ func (s *webhookSent) render() wire.WebhookDelivery {
 	return wire.WebhookDelivery{ID: s.ID, Type: s.Type, SentAt: wire.Time(s.At), Status: int64(s.Status), Millis: s.Millis, Error: s.Error, Object: "webhook_delivery"}
 }
 
-// SendWebhookAgain sends one of the last events once more, and says what came of it.
+// SendWebhookAgain redelivers a recent event and returns the result.
 func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event string) (*wire.WebhookDelivery, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err

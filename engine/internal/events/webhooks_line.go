@@ -14,46 +14,48 @@ import (
 	"github.com/scrip-engine/scrip/webhooks"
 )
 
-// Each event of a webhook is tried by itself: what a receiver refuses, or does not answer, holds up no other. The
-// webhook as a whole ends when nothing arrives any more.
+// Events are retried independently, so a failing one blocks no other. A webhook is disabled when
+// all deliveries keep failing.
 
 const (
-	// webhookAtOnce is how many events are on their way. webhookAgainAtOnce of them were refused before: an event
-	// that lets the receiver hang takes no place from those behind it.
+	// webhookAtOnce bounds the events in flight. At most webhookAgainAtOnce are retries, so events
+	// that hang the receiver cannot starve new ones.
 	webhookAtOnce      = 8
 	webhookAgainAtOnce = 4
-	// webhookAhead is how many events are read before they can be sent.
-	webhookAhead = 4 * webhookAtOnce
-	// webhookWaitingMax is how many events may wait for another try, so that the state of a webhook has room in a
-	// document of the catalog (RawBytesMax). More wait in the journal.
+	webhookAhead       = 4 * webhookAtOnce
+	// webhookWaitingMax bounds the pending events so that the state fits in RawBytesMax. The rest
+	// wait in the journal.
 	webhookWaitingMax = 300
-	// webhookHopeless is for how long an event is refused, while others arrive, until it has to make room for them.
+	// webhookHopeless is how long an event must fail, while others succeed, before it can be
+	// evicted.
 	webhookHopeless = 10 * time.Minute
-	// webhookLost is for how long an event is tried, and for how long a receiver may take nothing.
+	// webhookLost is how long an event is retried, and how long a webhook may fail before it is
+	// disabled.
 	webhookLost = 3 * 24 * time.Hour
-	// webhookAloneMax is for how long a receiver may ask to be left alone, and webhookBusyMax for how long it is if it
-	// has too much to do and does not say.
+	// webhookAloneMax caps Retry-After. webhookBusyMax caps the backoff for an overloaded receiver
+	// that omits it.
 	webhookAloneMax = 24 * time.Hour
 	webhookBusyMax  = 5 * time.Minute
-	// webhookBack is for how long nothing has arrived if the receiver was away, and not a single event at fault:
-	// all that waits is tried at once when it is back.
+	// webhookBack is the failure duration that indicates an outage. All pending events are retried
+	// as soon as it ends.
 	webhookBack = time.Minute
-	// webhookTold is how often a mail says that events do not arrive.
+	// webhookTold is the minimum time between failure emails.
 	webhookTold = 24 * time.Hour
-	// webhookNoted is how long what was done need not be written down while there is more to do.
+	// webhookNoted applies while deliveries are in flight.
 	webhookNoted = 2 * time.Second
-	// webhookMoved is the same for a place behind events that are not for the webhook.
+	// webhookMoved applies when the cursor has only skipped events.
 	webhookMoved = 10 * time.Second
 )
 
-// webhookLine is what the leader has of a webhook that it serves. One goroutine uses it.
+// webhookLine delivers to one webhook on the leader. It is owned by one goroutine.
 type webhookLine struct {
 	e     *Events
 	d     *catalog.Document
 	body  *webhookBody
 	state *webhookState
 	at    offers.EventCursor
-	// waiting are in the order in which they were read. Of going are on their way, again of them not for the first time.
+	// waiting is in read order. webhookLine.going counts those being sent, and webhookLine.again
+	// the retries among them.
 	waiting      []*webhookWaiting
 	going, again int
 	answers      chan webhookAnswer
@@ -68,11 +70,11 @@ type webhookAnswer struct {
 	err  error
 }
 
-// serveWebhook sends events until ctx ends, or until the webhook is another one.
+// serveWebhook sends events until ctx ends or the webhook changes.
 func (e *Events) serveWebhook(ctx context.Context, d *catalog.Document, body *webhookBody) {
 	l := &webhookLine{e: e, d: d, body: body, answers: make(chan webhookAnswer, webhookAtOnce), written: time.Now()}
 	if l.state = e.webhookState(d, body); !l.open(ctx) {
-		return // it is tried again
+		return
 	}
 	t := time.NewTicker(webhooksEvery)
 	defer t.Stop()
@@ -96,10 +98,10 @@ func (e *Events) serveWebhook(ctx context.Context, d *catalog.Document, body *we
 	}
 }
 
-// open finds the place where the last leader stopped.
+// open restores the stored position.
 func (l *webhookLine) open(ctx context.Context) bool {
 	c, place := l.call(), l.state.Read
-	if place == "" { // a leader of v1.1.0 has written it, for which one event was as bad as all
+	if place == "" { // written by v1.1.0, which had no per-event retries
 		place, l.state.Failing, l.state.Tries, l.state.Next = l.state.Cursor, 0, 0, 0
 	}
 	at, err := l.e.parseEventCursor(&c, place)
@@ -112,7 +114,7 @@ func (l *webhookLine) open(ctx context.Context) bool {
 		l.at, err = l.e.parseEventCursor(&c, now)
 	}
 	if err != nil {
-		return false // this node stops, or cannot read
+		return false // shutting down, or reads are unavailable
 	}
 	l.e.core.Log.Warn("webhook restarted: events after its position were lost", "webhook", l.d.ID)
 	l.changed = true
@@ -126,7 +128,7 @@ func (l *webhookLine) isCurrent() bool {
 	return now != nil && now.Version == l.d.Version
 }
 
-// read takes the next events from the journals, as far as they can be sent soon.
+// read fills the read-ahead buffer from the journals.
 func (l *webhookLine) read(ctx context.Context) {
 	c, looked, first := l.call(), 0, 0
 	for _, w := range l.waiting {
@@ -138,7 +140,7 @@ func (l *webhookLine) read(ctx context.Context) {
 		before := l.e.offers.EventCursorText(l.at)
 		event, journal, err := l.e.nextEvent(&c, l.at, &looked)
 		if err != nil || journal == noJournal {
-			return // what cannot be read now is read later
+			return // read errors are retried later
 		}
 		if !l.body.wants(&event) {
 			continue
@@ -152,8 +154,8 @@ func (l *webhookLine) read(ctx context.Context) {
 	}
 }
 
-// hasRoom reports whether another event may wait. When there are too many the first one gives way that was refused
-// while others arrived. If nothing arrives, none is at fault, and all stay where they are.
+// hasRoom reports whether another event fits. At capacity it evicts the oldest event that keeps
+// failing while others succeed. Nothing is evicted during a full outage.
 func (l *webhookLine) hasRoom(ctx context.Context) bool {
 	if len(l.waiting) < webhookWaitingMax {
 		return true
@@ -169,8 +171,8 @@ func (l *webhookLine) hasRoom(ctx context.Context) bool {
 	return false
 }
 
-// send begins to send what is due. What was not tried yet comes first. A receiver that was busy gets one event, and
-// more when it has taken that.
+// send starts due deliveries, first attempts before retries. An overloaded receiver gets one at a
+// time until one succeeds.
 func (l *webhookLine) send(ctx context.Context) {
 	now, most := l.e.core.Clock.UnixMilli(), webhookAtOnce
 	if l.state.Tries > 0 {
@@ -193,9 +195,9 @@ func (l *webhookLine) begin(ctx context.Context, w *webhookWaiting) {
 		c := l.call()
 		event, before, ok, err := l.e.eventAt(&c, w.journal, w.seq)
 		if err != nil {
-			return // it is tried again
+			return
 		}
-		if !ok { // of the oldest events of campaigns nothing is kept
+		if !ok { // old catalog events are not retained
 			l.drop(w)
 			return
 		}
@@ -206,7 +208,7 @@ func (l *webhookLine) begin(ctx context.Context, w *webhookWaiting) {
 	l.count(w, 1)
 	go func() {
 		sent, err := l.e.sendEvent(ctx, l.body, event, before)
-		l.answers <- webhookAnswer{w, sent, err} // has a place for each
+		l.answers <- webhookAnswer{w, sent, err} // buffered; never blocks
 	}()
 }
 
@@ -221,13 +223,13 @@ func (l *webhookLine) drop(w *webhookWaiting) {
 	l.waiting, l.changed = slices.DeleteFunc(l.waiting, func(other *webhookWaiting) bool { return other == w }), true
 }
 
-// settle notes what came of an event, and reports whether the webhook has ended by it.
+// settle records a delivery result and reports whether it disabled the webhook.
 func (l *webhookLine) settle(ctx context.Context, a *webhookAnswer) (ended bool) {
 	w, s, now := a.to, l.state, l.e.core.Clock.UnixMilli()
 	l.count(w, -1)
 	w.going = false
 	if a.err != nil && ctx.Err() != nil {
-		return false // we have ended it
+		return false
 	}
 	s.note(a.sent)
 	l.changed = true
@@ -260,7 +262,7 @@ func (l *webhookLine) settle(ctx context.Context, a *webhookAnswer) (ended bool)
 	return false
 }
 
-// pause is for how long the receiver wants to be left alone. If it is busy, that holds for all events.
+// pause returns the delay that the receiver requested. On overload it pauses all events.
 func (l *webhookLine) pause(a *webhookAnswer, now int64) time.Duration {
 	var pause time.Duration
 	var refusal *webhooks.Refusal
@@ -270,7 +272,7 @@ func (l *webhookLine) pause(a *webhookAnswer, now int64) time.Duration {
 	if a.sent.Status != http.StatusTooManyRequests && (a.sent.Status != http.StatusServiceUnavailable || pause == 0) {
 		return pause
 	}
-	if l.state.Next <= now { // else it has said so to others that were on their way
+	if l.state.Next <= now { // count concurrent responses once
 		l.state.Tries++
 	}
 	if pause == 0 {
@@ -280,18 +282,18 @@ func (l *webhookLine) pause(a *webhookAnswer, now int64) time.Duration {
 	return pause
 }
 
-// giveUp sends an event no more. It stays in GET /v1/events.
+// giveUp stops retrying an event. It remains in GET /v1/events.
 func (l *webhookLine) giveUp(ctx context.Context, w *webhookWaiting) {
 	l.drop(w)
 	if !slices.ContainsFunc(l.waiting, func(w *webhookWaiting) bool { return w.since != 0 }) {
-		l.state.Failing = 0 // nothing is tried any more
+		l.state.Failing = 0 // no retries remain
 	}
 	l.e.webhookQueue.total.WithLabelValues("given_up").Inc()
 	l.e.core.WarnSeldom("mails-webhook-given-up", "webhook delivery abandoned", "webhook", l.d.ID, "tries", w.tries, "error", l.state.Error)
 	l.tell(ctx)
 }
 
-// tell says by mail, now and then, that events do not arrive.
+// tell sends admins a rate-limited email about failing deliveries.
 func (l *webhookLine) tell(ctx context.Context) {
 	now := l.e.core.Clock.UnixMilli()
 	if l.state.Told != 0 && now-l.state.Told < webhookTold.Milliseconds() {
@@ -301,7 +303,7 @@ func (l *webhookLine) tell(ctx context.Context) {
 	l.e.Tells(ctx, mails.WebhookRefused, "/console/webhooks", map[string]string{"address": l.body.URL, "error": l.state.Error})
 }
 
-// keep writes down how far the webhook has come, if it is time for that.
+// keep stores the state if a checkpoint is due.
 func (l *webhookLine) keep(ctx context.Context) {
 	since := time.Since(l.written)
 	if l.changed && (l.going == 0 || since > webhookNoted) || since > webhookMoved && l.e.offers.EventCursorText(l.at) != l.state.Read {
@@ -314,7 +316,7 @@ func (l *webhookLine) write(ctx context.Context) {
 	l.written, l.changed = time.Now(), false
 }
 
-// packed brings the state up to date.
+// packed writes the cursor and pending events to the state and returns it.
 func (l *webhookLine) packed() *webhookState {
 	first := slices.Clone(l.at)
 	l.state.Open = nil

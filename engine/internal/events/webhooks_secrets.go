@@ -9,24 +9,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// While a receiver learns a new secret, the old one signs beside it. When that ends stands in the webhook, so that any leader knows.
+// During rotation, old and new secrets both sign. The expiry is stored in the webhook, so it
+// survives leader changes.
 
 const (
-	// webhookOverlap is for how long, if nobody says, and webhookOverlapMax what one can say: a secret that signs for
-	// longer was forgotten.
+	// webhookOverlap is the default overlap.
 	webhookOverlap    = 24 * time.Hour
 	webhookOverlapMax = 30 * 24 * time.Hour
-	// formerSecretsMax is how many old ones sign: who has lost a new one draws another.
+	// formerSecretsMax allows rotating again after losing a new secret.
 	formerSecretsMax = 3
 )
 
-// formerSecret signs what is sent before Until.
+// formerSecret is a previous secret that signs until Until.
 type formerSecret struct {
 	Secret string `json:"secret"`
 	Until  int64  `json:"until"`
 }
 
-// changeSecrets does what a request says of the secrets, and returns the new one if it wants one.
+// changeSecrets applies a request's rotation settings and returns the new secret, if any.
 func (e *Events) changeSecrets(c *core.Call, body *webhookBody, req *wire.WebhookPut) (secret string, err error) {
 	now := e.core.Clock.UnixMilli()
 	if req.NewSecret {
@@ -42,13 +42,13 @@ func (e *Events) changeSecrets(c *core.Call, body *webhookBody, req *wire.Webhoo
 	return secret, nil
 }
 
-// renew changes the secret. The old one signs beside it until the receiver knows the new one.
+// renew replaces the secret, keeping the old one for webhookOverlap.
 func (b *webhookBody) renew(secret string, now int64) {
 	former := append([]formerSecret{{b.Secret, now + webhookOverlap.Milliseconds()}}, b.formerAt(now)...)
 	b.Secret, b.Former = secret, former[:min(len(former), formerSecretsMax)]
 }
 
-// endFormer says until when the old secrets sign. One that signs no more stays so.
+// endFormer sets the expiry of the old secrets that have not yet expired.
 func (b *webhookBody) endFormer(now, until int64) {
 	b.Former = b.formerAt(now)
 	for i := range b.Former {
@@ -57,7 +57,7 @@ func (b *webhookBody) endFormer(now, until int64) {
 	b.Former = b.formerAt(now)
 }
 
-// formerAt returns the secrets that sign beside the newest one, the newest of them first.
+// formerAt returns the unexpired old secrets, newest first.
 func (b *webhookBody) formerAt(now int64) (all []formerSecret) {
 	for _, old := range b.Former {
 		if old.Until > now {
@@ -67,7 +67,6 @@ func (b *webhookBody) formerAt(now int64) (all []formerSecret) {
 	return all
 }
 
-// formerTexts are those of formerAt alone.
 func (b *webhookBody) formerTexts(now int64) (secrets []string) {
 	for _, old := range b.formerAt(now) {
 		secrets = append(secrets, old.Secret)

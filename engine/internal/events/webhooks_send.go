@@ -14,32 +14,29 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The leader of the catalog sends events to webhooks: webhooks_line.go serves one of them, and
-// webhooks_state.go keeps how far it has come.
+// The catalog leader delivers webhooks.
 
-// WebhookSender hands events over, as *webhooks.Sender does.
+// WebhookSender delivers events. *webhooks.Sender implements it.
 type WebhookSender interface {
-	// CheckURL returns why nothing can be sent to an address.
+	// CheckURL validates a target URL.
 	CheckURL(url string) error
-	// Send returns nil when the receiver has taken the event. It may be called from some goroutines at once.
+	// Send returns nil once the receiver accepts the event. It must be safe for concurrent use.
 	Send(ctx context.Context, m *webhooks.Message) (status int, err error)
 }
 
 const (
-	// webhooksEvery is how often the leader looks for events.
 	webhooksEvery = 200 * time.Millisecond
-	// webhookLast is how many deliveries one sees.
+	// webhookLast is the number of deliveries retained.
 	webhookLast = 25
 )
 
-// webhookQueue is what a node knows of its webhooks.
 type webhookQueue struct {
-	sender WebhookSender          // nil sends none
+	sender WebhookSender          // nil disables webhooks
 	total  *prometheus.CounterVec // by outcome
 	bodies core.DocumentCache[webhookBody]
 }
 
-// runWebhooks runs until ctx ends, and until no event is on its way.
+// runWebhooks delivers events until ctx ends, then waits for those in flight.
 func (e *Events) runWebhooks(ctx context.Context) {
 	if e.webhookQueue.sender != nil {
 		e.serveAll(ctx, catalog.DocumentWebhook, func(d *catalog.Document) func() {
@@ -51,7 +48,7 @@ func (e *Events) runWebhooks(ctx context.Context) {
 	}
 }
 
-// sendEvent sends one event, and says what came of it.
+// sendEvent makes one delivery attempt.
 func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.Event, before string) (webhookSent, error) {
 	sent := webhookSent{ID: event.ID, Type: event.Type, Before: before, At: e.core.Clock.UnixMilli()}
 	if body.Redacted {
@@ -74,7 +71,7 @@ func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.E
 	return sent, err
 }
 
-// endWebhook switches a webhook off whose receiver takes nothing any more, and tells those who manage the team.
+// endWebhook disables a failing webhook and notifies the admins.
 func (e *Events) endWebhook(ctx context.Context, d *catalog.Document, body *webhookBody, why string) {
 	ended := *body
 	ended.Active, ended.Why = false, "Disabled because the endpoint no longer accepts events: "+why

@@ -11,26 +11,25 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// How far a webhook has come is a document of the catalog, so that another leader goes on there. It is written
-// down now and then: after a crash some events are sent again, and none is left out.
+// A webhook's progress is checkpointed in the catalog for the next leader. A crash may resend
+// events but skips none.
 
-// webhookState is how far a webhook has come.
 type webhookState struct {
-	From string `json:"from"` // of the webhook when this began
-	// Read is up to where events were read. Open are those before it that have not arrived (appendWaiting).
+	From string `json:"from"` // the webhook's From when this state was created
+	// Read is the read cursor. Open encodes the undelivered events before it; see appendWaiting.
 	Read string `json:"read,omitempty"`
 	Open []byte `json:"open,omitempty"`
-	// Cursor is before the first event that has not arrived. A leader of v1.1.0 goes on there: it knows neither
-	// Read nor Open, and sends again what has arrived behind it, but for Done.
+	// Cursor precedes the first undelivered event. A v1.1.0 leader ignores Read and Open and
+	// resends everything after it except Done.
 	Cursor string   `json:"cursor"`
 	Done   []string `json:"done,omitempty"`
-	// Failing is since when nothing has arrived, though it was tried; Arrived is when something did.
+	// Failing is the start of the current run of failures; Arrived is the time of the last success.
 	Failing int64 `json:"failing,omitempty"`
 	Arrived int64 `json:"arrived,omitempty"`
-	// Next is until when the receiver is left alone, and Tries how often it has asked for that in a row.
+	// Next is the end of the overload backoff, and Tries the number of consecutive backoffs.
 	Tries int   `json:"tries,omitempty"`
 	Next  int64 `json:"next,omitempty"`
-	// Error is the last answer to an event that waits. Told is when a mail said so.
+	// Error is the last delivery error. webhookState.Told is when admins were last emailed.
 	Error string        `json:"error,omitempty"`
 	Told  int64         `json:"told,omitempty"`
 	Last  []webhookSent `json:"last,omitempty"`
@@ -39,7 +38,8 @@ type webhookState struct {
 	ordinal uint32
 }
 
-// webhookSent is an event that was sent. Before is the cursor by which it is read again; a test event has none.
+// webhookSent records a delivery attempt. Before is the cursor for rereading the event, or "" for a
+// test event.
 type webhookSent struct {
 	ID     string `json:"id"`
 	Type   string `json:"type"`
@@ -50,13 +50,13 @@ type webhookSent struct {
 	Error  string `json:"error,omitempty"`
 }
 
-// note adds a delivery; the oldest makes room.
+// note adds a delivery, evicting the oldest.
 func (s *webhookState) note(sent webhookSent) {
 	s.Last = append(s.Last, sent)
 	s.Last = slices.Clone(s.Last[max(0, len(s.Last)-webhookLast):])
 }
 
-// text is what is stored. Where a cluster's cursors are long, fewer deliveries have room beside them.
+// text marshals the state, dropping old deliveries until it fits in a document.
 func (s *webhookState) text() (json.RawMessage, error) {
 	for {
 		text, err := json.Marshal(s)
@@ -67,22 +67,22 @@ func (s *webhookState) text() (json.RawMessage, error) {
 	}
 }
 
-// webhookWaiting is an event that was read and has not arrived.
+// webhookWaiting is an event that was read but not yet delivered.
 type webhookWaiting struct {
 	journal int // as in an EventCursor
 	seq     uint64
-	// since is when it was refused first, 0 if it was not; next is when it is tried again.
+	// since is the time of the first failure, or 0; next is the time of the next attempt.
 	since, next int64
 	tries       int
-	passed      bool // others have arrived between two of its tries
+	passed      bool // others were delivered between its attempts
 
-	// What only the leader that sends it knows: the event as it was read, or nil, and whether it is on its way.
+	// Not persisted. event is nil if it must be reread.
 	event  *wire.Event
 	before string
 	going  bool
 }
 
-// appendWaiting stores an event in some 16 bytes.
+// appendWaiting encodes w in about 16 bytes.
 func appendWaiting(dst []byte, w *webhookWaiting) []byte {
 	tries := uint64(w.tries) << 1
 	if w.passed {
@@ -94,7 +94,7 @@ func appendWaiting(dst []byte, w *webhookWaiting) []byte {
 	return dst
 }
 
-// waiting reads what appendWaiting has stored.
+// waiting decodes the output of appendWaiting.
 func (s *webhookState) waiting() (all []*webhookWaiting) {
 	for b := s.Open; len(b) > 0; {
 		var v [5]uint64
@@ -114,7 +114,7 @@ func (s *webhookState) waiting() (all []*webhookWaiting) {
 	return all
 }
 
-// refused says how many events are tried again, since when the first of them is, and when the next one is.
+// refused returns the number of events being retried, the earliest failure and the next attempt.
 func (s *webhookState) refused() (count, since, next int64) {
 	for _, w := range s.waiting() {
 		if w.since == 0 {
@@ -128,7 +128,7 @@ func (s *webhookState) refused() (count, since, next int64) {
 	return count, since, max(next, s.Next)
 }
 
-// webhookState reads how far a webhook has come; one that was switched on again begins anew.
+// webhookState loads a webhook's progress, which resets when it is re-enabled.
 func (e *Events) webhookState(d *catalog.Document, body *webhookBody) *webhookState {
 	state := &webhookState{From: body.From, Cursor: body.From}
 	known, ok := e.core.Catalog.View().DocumentByRef(d.Project, catalog.DocumentWebhookState, d.ID)
@@ -145,8 +145,7 @@ func (e *Events) webhookState(d *catalog.Document, body *webhookBody) *webhookSt
 	return state
 }
 
-// keepWebhookState writes down how far a webhook has come. Somebody may have sent an event again meanwhile, which is
-// noted there, too.
+// keepWebhookState stores the state, merging concurrent manual redeliveries.
 func (e *Events) keepWebhookState(ctx context.Context, d *catalog.Document, body *webhookBody, state *webhookState) {
 	for range core.EditAttemptsMax {
 		err := e.putWebhookState(ctx, d, state)
@@ -156,7 +155,7 @@ func (e *Events) keepWebhookState(ctx context.Context, d *catalog.Document, body
 		now := e.webhookState(d, body)
 		if now.version == state.version {
 			e.core.Log.Debug("failed to store webhook position", "webhook", d.ID, "error", err)
-			return // the next time writes it
+			return // retried at the next checkpoint
 		}
 		for _, sent := range now.Last {
 			if !slices.Contains(state.Last, sent) {
@@ -167,7 +166,7 @@ func (e *Events) keepWebhookState(ctx context.Context, d *catalog.Document, body
 	}
 }
 
-// noteDelivery adds what somebody has sent again, and leaves the webhook where it is.
+// noteDelivery records a manual delivery without moving the cursor.
 func (e *Events) noteDelivery(ctx context.Context, d *catalog.Document, body *webhookBody, sent webhookSent) {
 	for range core.EditAttemptsMax {
 		state := e.webhookState(d, body)

@@ -2,7 +2,7 @@ package events
 
 import "context"
 
-// Lead is the work of the node that leads.
+// Lead returns the leader's background tasks.
 func (e *Events) Lead() []func(context.Context) {
 	return []func(context.Context){e.runWebhooks, e.runSinks, e.runSources, e.runLag}
 }

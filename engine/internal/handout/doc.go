@@ -1,16 +1,8 @@
-// Package handout gives codes to people: one, or several, of a campaign whose codes are there or are made for it.
+// Package handout assigns existing or newly generated codes to customers.
 //
-//   - H1 A code goes to one person, however many ask at once: the shard decides who gets it.
-//   - H2 Whoever asks again with the same key, or the same source_id, gets the same code (P3).
-//   - H3 A campaign with join_once gives a customer one code, whatever names she comes under.
+//   - H1 A code goes to one customer under any concurrency, because the shard decides.
+//   - H2 A retry with the same key or source_id gets the same code (P3).
+//   - H3 With join_once, a customer gets one code across all their identifiers.
 //
-// It stands on offers. Loyalty and people stand on it: a reward and a customer's own page give codes, too.
-//
-// # Files
-//
-//	publication.go           which code somebody gets, and what a second request gets
-//	publication_campaign.go  how long a published code is good
-//	publication_new.go       codes that are made for a publication, if the campaign has none left (AUTO_UPDATE)
-//	publications.go          lists of publications, of activities, and of what a customer holds
-//	handout.go               the type Handout
+// Loyalty rewards and the customer portal also assign codes through this package.
 package handout

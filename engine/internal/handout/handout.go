@@ -6,14 +6,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 )
 
-// Handout does for one engine what the package promises.
+// Handout creates and lists publications.
 type Handout struct {
 	core   *core.Core
 	node   *node.Node
 	offers *offers.Offers
 }
 
-// New returns it for what is on offer.
+// New returns the publication service of an engine.
 func New(c *core.Core, n *node.Node, o *offers.Offers) *Handout {
 	return &Handout{core: c, node: n, offers: o}
 }

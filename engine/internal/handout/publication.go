@@ -15,36 +15,35 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A publication makes codes a customer's. Which codes are free is looked up here, beside
-// others who look for some; whether the customer gets them, or has some already, is decided by
-// the shard in one command.
+// The engine picks candidate codes from a shared pool. The shard then atomically assigns them or
+// returns the customer's existing publication.
 
-// Publishing is one request for a publication, on its way.
+// Publishing holds the state of an in-flight publication request.
 type Publishing struct {
 	E        *Handout
 	C        *core.Call
 	Req      *wire.PublicationCreate
 	P        *catalog.Project
-	campaign *catalog.Campaign // nil for a code without one
+	campaign *catalog.Campaign // nil for a standalone code
 	who      offers.CustomerRef
 	Group    *core.ShardGroup // of the customer, and of all codes
 	id       core.Identity
-	pool     *offers.CodePool // nil for a code that the request names
+	pool     *offers.CodePool // nil if the request specifies the code
 	want     int
-	kept     shard.Spans       // of the codes that the pool leaves out
-	issued   int64             // when a code was made that the request names and nobody has
-	taken    []shard.CodePlace // out of the pool, and undecided
+	kept     shard.Spans       // codes reserved for exports
+	issued   int64             // creation time of the specified code, if unassigned
+	taken    []shard.CodePlace // candidates taken from the pool
 	body     shard.Publish
 	spec     shard.Spec        // of new codes
-	looked   bool              // the pool was empty after the request arrived
-	known    bool              // the shard was told of the campaign
-	bad      []shard.CodePlace // that the shard has refused
-	Paid     bool              // points were spent for it: join_once does not keep the customer from another code
-	Joins    bool              // a program that begins without points: its cards are nothing that is given
-	clashes  int               // how often the text of a new code was taken
+	looked   bool              // the empty pool was rechecked after a read index
+	known    bool              // the campaign was registered with the shard
+	bad      []shard.CodePlace // declined by the shard
+	Paid     bool              // bought with points, so the campaign's join_once does not apply
+	Joins    bool              // enrollment in a program whose cards start empty
+	clashes  int               // collisions of generated codes
 }
 
-// Publish gives a customer a code, or several of a campaign.
+// Publish assigns one or more codes to a customer.
 func (e *Handout) Publish(ctx context.Context, c core.Call, req *wire.PublicationCreate) (*wire.Publication, error) {
 	return e.PublishTo(ctx, &Publishing{C: &c, Req: req})
 }
@@ -69,7 +68,7 @@ func (e *Handout) PublishTo(ctx context.Context, n *Publishing) (*wire.Publicati
 			return out, nil
 		}
 	}
-	if n.C.Key != "" { // the same request may have come a second time, and been answered meanwhile
+	if n.C.Key != "" { // a concurrent retry may have succeeded
 		if out, err := n.before(); out != nil || err != nil {
 			return out, err
 		}
@@ -77,7 +76,7 @@ func (e *Handout) PublishTo(ctx context.Context, n *Publishing) (*wire.Publicati
 	return nil, refusal
 }
 
-// identify finds whose publication it is, and under which key.
+// identify resolves the customer, shard and idempotency key.
 func (n *Publishing) identify() (err error) {
 	if n.who, err = n.E.offers.IdentifyCustomer(n.C, n.P, n.Req.Customer); err != nil {
 		return err
@@ -103,7 +102,7 @@ func (n *Publishing) keyRef() (k shard.KeyRef, err error) {
 	return k, offers.OrNil(n.C, err)
 }
 
-// before returns the publication that the caller's key has made, or nothing.
+// before returns the publication stored under the caller's key, or nil.
 func (n *Publishing) before() (*wire.Publication, error) {
 	if n.C.Key == "" {
 		return nil, nil
@@ -124,7 +123,7 @@ func (n *Publishing) before() (*wire.Publication, error) {
 	return out, nil
 }
 
-// prepare checks the request, and compiles what does not depend on the codes.
+// prepare validates the request and builds the command, apart from its candidates.
 func (n *Publishing) prepare(ctx context.Context) error {
 	if n.who.Missing != nil {
 		return n.who.Missing
@@ -159,12 +158,11 @@ func (n *Publishing) prepare(ctx context.Context) error {
 	return core.CheckBytes(n.C, wire.KeyInvalidPublishParams, "metadata", len(n.body.Details), coupon.MetadataBytesMax)
 }
 
-// Source is what a name of a publication of a campaign is in the shard.
+// Source returns the hash of a publication's source ID within a campaign.
 func (n *Publishing) Source(campaign, name string) coupon.Hash {
 	return n.E.offers.PublicationSource(n.Group, n.P, campaign, name)
 }
 
-// named finds the code that the request names.
 func (n *Publishing) named(ctx context.Context) error {
 	r, l, err := n.E.offers.FindCode(ctx, n.C, n.Req.Voucher.Code)
 	if err != nil {
@@ -196,7 +194,6 @@ func (n *Publishing) named(ctx context.Context) error {
 	return n.lasts()
 }
 
-// ofCampaign finds the campaign, and the pool of its free codes.
 func (n *Publishing) ofCampaign(ctx context.Context) (err error) {
 	said := n.Req.Campaign
 	if n.campaign, err = n.E.offers.FindCampaign(ctx, n.C, cmp.Or(said.ID, said.Name), core.RoleUser); err != nil {
@@ -226,7 +223,7 @@ func (n *Publishing) ofCampaign(ctx context.Context) (err error) {
 	return n.lasts()
 }
 
-// run offers codes to the shard until it has decided.
+// run proposes candidates until the shard's reply is final.
 func (n *Publishing) run(ctx context.Context) (*wire.Publication, error) {
 	for range offers.AttemptsMax {
 		if err := n.offer(ctx); err != nil {
@@ -283,7 +280,7 @@ func (n *Publishing) propose(ctx context.Context) (shard.Reply, error) {
 	return n.E.offers.ProposeOnce(ctx, n.C, n.Group, shard.AppendPublish(n.E.core.Command(n.C, shard.KindPublish, k.Slot, n.id, v.Index()), &body))
 }
 
-// settle reads the shard's answer. Not done means: offer other codes.
+// settle handles a reply. If done is false and err is nil, the caller retries.
 func (n *Publishing) settle(ctx context.Context, r *shard.Reply) (done bool, err error) {
 	isNew := int(r.Part) >= len(n.body.Codes)
 	switch r.Outcome {
@@ -300,7 +297,7 @@ func (n *Publishing) settle(ctx context.Context, r *shard.Reply) (done bool, err
 		}
 		code := n.body.Codes[r.Part]
 		n.pool.Refused(&n.taken, code)
-		if slices.Contains(n.bad, code) { // it looks free, and is not
+		if slices.Contains(n.bad, code) { // declined twice, though it appears free
 			return false, n.empty()
 		}
 		n.bad = append(n.bad, code)
@@ -352,7 +349,7 @@ func (n *Publishing) answer(ctx context.Context, r *shard.Reply) (*wire.Publicat
 	return out, nil
 }
 
-// offer puts codes into the command: free ones, then new ones where the campaign makes some.
+// offer fills the command with free codes, generating the rest if the campaign allows it.
 func (n *Publishing) offer(ctx context.Context) error {
 	if n.pool == nil {
 		return nil
@@ -374,8 +371,8 @@ func (n *Publishing) offer(ctx context.Context) error {
 		n.looked = true
 		return n.offer(ctx)
 	case n.who.ID == (coupon.ID{}):
-		// Who is new has nothing yet, and does not become known by a refusal. But the same
-		// customer may have got the last code by another request.
+		// A decline must not create a new customer. Resolve them again, though: a concurrent
+		// request may have given them the last code.
 		var err error
 		if n.who, err = n.E.offers.IdentifyCustomer(n.C, n.P, n.Req.Customer); err != nil {
 			return err
@@ -384,11 +381,11 @@ func (n *Publishing) offer(ctx context.Context) error {
 			return n.empty()
 		}
 	}
-	n.body.Codes = nil // the customer may have some already, which the shard knows
+	n.body.Codes = nil // the shard may still find an existing publication
 	return nil
 }
 
-// letGo gives back what was taken out of the pool and not used.
+// letGo returns unused candidates to the pool.
 func (n *Publishing) letGo() {
 	if n.pool != nil {
 		n.pool.GiveBack(&n.taken)

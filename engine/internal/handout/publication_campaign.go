@@ -12,9 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a campaign says of its publications.
-
-// lasts works out how long the codes are good for, by the clocks of the campaign's zone.
+// lasts checks that the campaign is active and computes the codes' lifetime in its time zone.
 func (n *Publishing) lasts() error {
 	c := n.campaign
 	if c == nil {
@@ -38,13 +36,13 @@ func (n *Publishing) lasts() error {
 	return nil
 }
 
-// openPool finds the free codes that no file keeps.
+// openPool selects the pool of free codes not reserved for exports.
 func (n *Publishing) openPool(kept shard.Spans) {
 	n.kept, n.pool = kept, n.E.offers.CodePools.Of(n.Group, n.campaign.Ordinal, n.body.Shared, kept)
 }
 
-// leaveKept looks at the files of the campaign, in the catalog that the command names: the shard refuses it if there is a
-// newer one. again says that other codes have to be offered.
+// leaveKept rechecks export reservations in v, the view whose index the shard fences. again means
+// that new candidates are needed.
 func (n *Publishing) leaveKept(v catalog.View) (again bool, err error) {
 	switch kept := n.E.offers.KeptSpans(v, n.campaign); {
 	case n.pool == nil && kept.Has(n.issued):

@@ -8,9 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Codes that are made for a publication, in campaigns of the type AUTO_UPDATE.
+// AUTO_UPDATE campaigns generate codes on demand.
 
-// draw makes up codes by the campaign's pattern.
+// draw generates codes that hash to the customer's shard.
 func (n *Publishing) draw(missing int) error {
 	pattern, err := n.E.offers.Pattern(n.C, n.P, n.campaign, nil)
 	if err != nil {

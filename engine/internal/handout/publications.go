@@ -12,10 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// channelAPI is what a publication came by when the request did not say.
+// channelAPI is the default channel.
 const channelAPI = "API"
 
-// publicationOf renders the record of a publication. The codes are shown as they are now.
+// publicationOf renders a publication record with the current state of its codes.
 func (e *Handout) publicationOf(g *core.ShardGroup, rec *shard.Record) *wire.Publication {
 	out := &wire.Publication{
 		ID: e.core.Secret.FormatID(coupon.PrefixPublication, rec.ID), Object: "publication", CreatedAt: wire.Time(rec.Stamp),
@@ -59,7 +59,7 @@ type PublicationQuery struct {
 	After, Before wire.Time // of the publication: [After, Before)
 }
 
-// publicationNames are Voucherify's names of filters that are no paths.
+// publicationNames maps Voucherify's filter aliases to field paths.
 var publicationNames = map[string]string{
 	"voucher_code": "voucher.code", "voucher_type": "voucher.type", "is_referral_code": "voucher.is_referral_code",
 	"campaign_name": "voucher.campaign", "campaign_id": "voucher.campaign_id", "parent_object_id": "voucher.campaign_id",
@@ -69,7 +69,7 @@ func PublicationShape() *offers.Shape {
 	return offers.ShapeOf[wire.Publication]("publication", wire.ListPublications).Named(publicationNames)
 }
 
-// Publications lists publications. Refused ones leave no record.
+// Publications lists publications. Declined ones are not recorded.
 func (e *Handout) Publications(ctx context.Context, c core.Call, q PublicationQuery) (*wire.List[wire.Publication], error) {
 	v, p, err := e.offers.BeginList(ctx, &c)
 	if err != nil {
@@ -90,7 +90,7 @@ func (e *Handout) Publications(ctx context.Context, c core.Call, q PublicationQu
 	})
 }
 
-// ActivityQuery filters what happened to a customer.
+// ActivityQuery filters a customer's activity.
 type ActivityQuery struct {
 	offers.Page
 	Type          string // of the event
@@ -100,7 +100,7 @@ type ActivityQuery struct {
 	After, Before wire.Time // [After, Before)
 }
 
-// Activities lists what happened to a customer, and what the customer did.
+// Activities lists a customer's actions and their effects.
 func (e *Handout) Activities(ctx context.Context, c core.Call, ref string, q ActivityQuery) (*wire.List[wire.Event], error) {
 	who, err := e.offers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
@@ -127,14 +127,14 @@ func (e *Handout) Activities(ctx context.Context, c core.Call, ref string, q Act
 type WalletQuery struct {
 	offers.Page
 	Campaign      string    // name or id
-	After, Before wire.Time // when the customer got them: [After, Before)
+	After, Before wire.Time // assignment time: [After, Before)
 }
 
 func walletShape() *offers.Shape {
 	return offers.ShapeOf[wire.HeldRedeemable]("redeemable", wire.ListData).Named(map[string]string{"voucher_code": "redeemable.voucher.code", "status": "redeemable.status"})
 }
 
-// Redeemables lists the codes that a customer has, the newest first.
+// Redeemables lists a customer's codes, newest first.
 func (e *Handout) Redeemables(ctx context.Context, c core.Call, ref string, q WalletQuery) (*wire.List[wire.HeldRedeemable], error) {
 	who, err := e.offers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
@@ -194,7 +194,6 @@ func (e *Handout) heldRedeemable(v catalog.View, l *shard.Look, since int64) wir
 	return out
 }
 
-// statusOf says in one word whether a code can be used now.
 func statusOf(code *wire.Voucher, l *shard.Look) string {
 	v := &l.View
 	switch {

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// EstimatePoints says what an order would earn in a program if it were paid now, and its customer had a card. It goes
-// the way of an order that is paid, and writes nothing.
+// EstimatePoints returns the points that an order would earn if a member paid it now. It uses the
+// same calculation as a paid order and writes nothing.
 func (e *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
 	program, err := e.offers.FindProgram(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
@@ -48,13 +48,13 @@ func (e *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, r
 	return out, nil
 }
 
-// orderAsked is the order of a request: as it says it, or as it is kept where it only names one.
+// orderAsked prices the request's order, or loads it if only an ID is given.
 func (e *Loyalty) orderAsked(ctx context.Context, c *core.Call, req *wire.PointsEstimateRequest) (o *earningOrder, err error) {
 	said := req.Order
 	if said == nil {
 		return nil, core.Field(c, wire.KeyMissingOrder, "order", "is required")
 	}
-	if err := e.offers.AwaitViews(ctx); err != nil { // she may have joined a moment ago
+	if err := e.offers.AwaitViews(ctx); err != nil { // include a card just assigned
 		return nil, offers.ViewError(c, err)
 	}
 	o = &earningOrder{said: cmp.Or(req.Customer, new(wire.Customer))}

@@ -15,10 +15,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Members also earn points for what they do, which POST /v1/events says. The entry of the ledger names
-// the event and the rule, so an event that is settled again earns nothing more.
+// Members also earn points for custom events. The ledger entry identifies the event and the rule,
+// so settling is idempotent.
 
-// eventOfRule reads for what a rule gives points: "" is for orders.
+// eventOfRule validates a rule's trigger and returns its custom event, or "" for orders.
 func eventOfRule(c *core.Call, field, event string) (string, error) {
 	switch {
 	case event == wire.EventOrderPaid:
@@ -29,7 +29,7 @@ func eventOfRule(c *core.Call, field, event string) (string, error) {
 	return event, nil
 }
 
-// checkEarnedFor refuses a rate that goes with events for orders, and the other way round.
+// checkEarnedFor rejects a calculation type that does not fit the trigger.
 func checkEarnedFor(event string, w *wire.EarnedPoints) (field, why string) {
 	byEvent := w.CalculationType == wire.EarnByEventMetadata
 	switch {
@@ -41,8 +41,8 @@ func checkEarnedFor(event string, w *wire.EarnedPoints) (field, why string) {
 	return ".calculation_type", "requires an order, but " + event + " is a custom event: use " + wire.EarnByEventMetadata
 }
 
-// settleEvent gives the points of every rule that is about an event. What a page of the shop says that its
-// customer did earns nothing: it could say so as often as it likes.
+// settleEvent credits the points of every rule for an event. Events from public keys earn nothing,
+// since anyone can repeat them.
 func (e *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Record) error {
 	v := e.core.Catalog.View()
 	if key := v.Key(rec.Actor); key != nil && key.Class == catalog.ClientKey {
@@ -64,7 +64,7 @@ func (e *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Reco
 	return nil
 }
 
-// cardOfEvent is the card that an event names, or else that its customer has in a program.
+// cardOfEvent returns the card named by an event, or else the customer's card in the program.
 func (e *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*shard.CodeView, error) {
 	named, ok := rec.Card()
 	if !ok {
@@ -107,7 +107,7 @@ func (e *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catalo
 	return err
 }
 
-// hasEarned reports whether the ledger of a card has the entry of an event and a rule.
+// hasEarned reports whether a card was already credited for an event and rule.
 func (e *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *shard.Earned) (bool, error) {
 	page, err := e.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: rec.Project, From: rec.Stamp, Limit: offers.LedgerLookMax,
 		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
@@ -126,8 +126,7 @@ func (e *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *shar
 	return false, nil
 }
 
-// pointsOfEvent is what an event earns by a rule: nothing where it does not meet the validation rule, or
-// that cannot be read.
+// pointsOfEvent returns 0 if the validation rule fails or is unreadable.
 func (e *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *offers.EarningContent, rec *shard.Record) (int64, error) {
 	metadata := offers.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata))
 	if r.Rule != "" {
@@ -157,8 +156,8 @@ func (e *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *offers.Ear
 	return times * rate.Points.Value, nil
 }
 
-// CardNamed finds the loyalty card that an event is about; nil for none. A page of the shop names only
-// those of its customer.
+// CardNamed returns the loyalty card that an event names, or nil. Public keys may name only the
+// customer's own cards.
 func (e *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.CodePlace, error) {
 	if req.Loyalty == nil || req.Loyalty.Code == "" {
 		return nil, nil

@@ -18,8 +18,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// How many points an order earns at first.
-
 func newOrdersEarned(reg prometheus.Registerer) prometheus.Counter {
 	total := prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_orders_earned_total",
 		Help: "Orders that earned points, once for each earning rule."})
@@ -87,8 +85,8 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 	return nil
 }
 
-// rulesAt are the earning rules of all programs that held at the instant of a record, for a custom event, or with "" for
-// orders.
+// rulesAt returns the earning rules active at rec's time for a custom event, or for orders if event
+// is "".
 func (e *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rules []*catalog.Document) {
 	at := rec.Stamp
 	v.EachDocument(rec.Project, catalog.DocumentEarningRule, func(d *catalog.Document) {
@@ -102,8 +100,8 @@ func (e *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rule
 	return rules
 }
 
-// earnAnew has an order that is paid again, for another amount, earn by that. It keeps what it earned
-// by a rule that is gone.
+// earnAnew recalculates the points of an order paid again with a different amount. Points from a
+// deleted rule are kept.
 func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, o, then *earningOrder, by *earnedBy, t turn) error {
 	rec := t.rec
 	d := e.core.Catalog.View().Document(by.newest.Rule)
@@ -137,13 +135,12 @@ func (o *earningOrder) earnedBy(rule uint32) *earnedBy {
 	return nil
 }
 
-// isOpen reports whether a rule was there for orders of an instant.
+// isOpen reports whether a rule is enabled and was in effect at the given time.
 func isOpen(r *offers.EarningContent, d *catalog.Document, at int64) bool {
 	return !r.Off && d.Created <= at && at >= r.Start && (r.End == 0 || at < r.End)
 }
 
-// isEarningTime reports whether the schedule of a rule lets orders of an instant earn. One that cannot
-// be read lets none.
+// isEarningTime reports whether a rule's schedule includes at. An unreadable schedule never does.
 func (e *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document, r *offers.EarningContent, at int64) bool {
 	schedule, err := offers.ReadSchedule(r.Schedule)
 	if schedule == nil || err != nil {
@@ -153,8 +150,7 @@ func (e *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document, 
 	return open
 }
 
-// pointsOfOrder is what an order earns by a rule: nothing where it does not meet the validation
-// rule, or that cannot be read.
+// pointsOfOrder returns 0 if the validation rule fails or is unreadable.
 func (e *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.EarningContent, o *earningOrder, rec *shard.Record) (int64, error) {
 	if r.Rule != "" {
 		rule, _ := e.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
@@ -186,7 +182,7 @@ func (e *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.Ear
 	return times * rate.Points.Value, nil
 }
 
-// counted is what of the order a rate is applied to: no amount in another currency than the project's.
+// counted returns the quantity that a rate applies to. Foreign-currency amounts count as zero.
 func (e *Loyalty) counted(r *offers.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *shard.Record) (n int64) {
 	kind := r.Loyalty.CalculationType
 	if home := e.core.Catalog.View().Project(rec.Project).Currency; o.shown.Currency != "" && o.shown.Currency != home &&
@@ -218,7 +214,7 @@ func (e *Loyalty) counted(r *offers.EarningContent, rate *wire.EarningRate, o *e
 	return n
 }
 
-// wholeMember reads a number of metadata without its fraction; zero for anything else.
+// wholeMember returns the integer part of a positive metadata number, or 0.
 func wholeMember(metadata wire.Raw, name string) int64 {
 	var members map[string]json.RawMessage
 	var n float64

@@ -12,15 +12,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Earning rules say what the orders of a program's members earn. They are documents of the
-// program's campaign; earnings_worker.go goes by them.
+// Earning rules are documents of a program's campaign.
 
 var earningRuleKind = core.DocumentKind{Kind: catalog.DocumentEarningRule, Name: "earning rule", Op: core.OpEarningRule, Invalid: wire.KeyInvalidPayload}
 
-// earningRulesMax bounds the rules of a program: each is looked at for each order of a member.
+// earningRulesMax is per program. Every rule is evaluated for every member order.
 const earningRulesMax = 50
 
-// CreateEarningRules adds rules to a program. Orders that are paid from then on follow them.
+// CreateEarningRules adds rules to a program. They apply to orders paid afterward.
 func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error) {
 	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
@@ -74,7 +73,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 			wire.EarningRuleCreate
 		}{found.ID, req[i]}
 		put := &catalog.PutDocument{Project: found.Project, Kind: earningRuleKind.Kind, Campaign: found.Ordinal, Body: body}
-		if tooMany { // unless a retry asks for rules that are among them
+		if tooMany { // unless this is a retry
 			refusal := core.Fail(&c, wire.KeyInvalidPayload, "A program can have at most "+strconv.Itoa(earningRulesMax)+" earning rules")
 			if _, err := e.core.InsteadOf(ctx, refusal, &one, core.OpEarningRule, said, put); err != nil {
 				return nil, err
@@ -90,7 +89,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 	return out, nil
 }
 
-// callOfItem is the call for one item of a request that is a list: each has a key of its own, so that a retry finds each again.
+// callOfItem derives a separate idempotency key for item i of a list request.
 func callOfItem(c core.Call, i int) core.Call {
 	if c.Key != "" {
 		c.Key += "\x00" + strconv.Itoa(i)
@@ -107,7 +106,7 @@ func (e *Loyalty) countEarningRules(program uint32) (n int) {
 	return n
 }
 
-// earningBody checks the content of a rule; at is the path of the rule.
+// earningBody validates and encodes a rule. at is its field path.
 func (e *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent) (json.RawMessage, error) {
 	if field, why := checkEarned(&r.Loyalty); why != "" {
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, why)
@@ -140,7 +139,7 @@ func (e *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent)
 	return text, offers.OrNil(c, err)
 }
 
-// checkEarned says what is wrong with the points of a rule, and where.
+// checkEarned returns the invalid field and the reason, if any.
 func checkEarned(w *wire.EarnedPoints) (field, why string) {
 	const points = "must be from 1 to 1,000,000,000"
 	valid := func(n wire.Opt[int64]) bool { return n.Set && !n.Null && n.Value >= 1 && n.Value <= 1_000_000_000 }
@@ -173,7 +172,7 @@ func checkEarned(w *wire.EarnedPoints) (field, why string) {
 	return "", ""
 }
 
-// rateOf is the rate that the calculation of a rule goes by, and its path.
+// rateOf returns the rate for a rule's calculation type, and its field path.
 func rateOf(w *wire.EarnedPoints) (*wire.EarningRate, string) {
 	order, items := w.Order, w.OrderItems
 	if order == nil {
@@ -202,7 +201,7 @@ func rateOf(w *wire.EarnedPoints) (*wire.EarningRate, string) {
 	return items.SubtotalAmount, ".order_items.subtotal_amount"
 }
 
-// targetsOf are the products that a rate is for; none means all.
+// targetsOf returns the products that a rate applies to; empty means all.
 func targetsOf(r *wire.EarningRate) []wire.EarningTarget {
 	if r.Object == "" && r.ID == "" {
 		return r.ApplicableTo
@@ -241,7 +240,7 @@ func (e *Loyalty) EarningRules(ctx context.Context, c core.Call, program string,
 		func(v catalog.View, d *catalog.Document) wire.EarningRule { return *e.offers.RenderEarningRule(v, d) })
 }
 
-// UpdateEarningRule changes the fields that the request names. What orders have earned stays.
+// UpdateEarningRule updates the fields set in req. Points already earned are unaffected.
 func (e *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
 	if field, why := checkPending(&req.PendingPoints.Value); why != "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "pending_points"+field, why)
@@ -296,7 +295,7 @@ func (e *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, i
 	return out, err
 }
 
-// SetEarningRuleEnabled switches a rule on or off.
+// SetEarningRuleEnabled enables or disables a rule.
 func (e *Loyalty) SetEarningRuleEnabled(ctx context.Context, c core.Call, program, id string, on bool) (*wire.EarningRule, error) {
 	return e.editEarningRule(ctx, &c, program, id, struct{ Enabled bool }{on}, func(r *offers.EarningContent) { r.Off = !on })
 }
@@ -321,7 +320,8 @@ func (e *Loyalty) editEarningRule(ctx context.Context, c *core.Call, program, id
 	return e.offers.RenderEarningRule(e.core.Catalog.View(), d), nil
 }
 
-// DeleteEarningRule ends a rule. What orders have earned by it stays, and goes back with them.
+// DeleteEarningRule deletes a rule. Points already earned remain, and are still reversed with their
+// orders.
 func (e *Loyalty) DeleteEarningRule(ctx context.Context, c core.Call, program, id string) error {
 	if _, err := e.findEarningRule(ctx, &c, program, id, core.RoleUser); err != nil {
 		return err

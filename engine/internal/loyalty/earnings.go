@@ -18,43 +18,41 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What an order has earned is the entries of ledgers that name it (shard.Earned). Each record of
-// an order is a question: how many points should there be now? What differs becomes one entry for
-// each rule, whose key is the record. So an answer that is given again, by a retry or after a
-// crash, changes nothing; and of what an order earned no more goes back than there was.
-// earning_points.go says how many an order earns at first, and earnings_write.go writes the entries.
+// An order's earnings are the ledger entries that reference it (shard.Earned). For each order
+// record, the worker computes the points due and writes the difference as one entry per rule, keyed
+// by the record. Replays therefore change nothing, and a reversal never exceeds the points earned.
 
-// earningOrder is an order with all that points depend on.
+// earningOrder is an order with the state that its points depend on.
 type earningOrder struct {
 	*offers.ShopOrder
 	shown    *wire.OrderCalculated
 	customer coupon.ID
-	said     *wire.Customer // of an order that is only asked about: who may be nobody yet
-	until    offers.Moment  // as of which it is; zero: now
-	counts   bool           // among the orders of its customer
+	said     *wire.Customer // for estimates; may not exist yet
+	until    offers.Moment  // as-of time; zero means now
+	counts   bool           // counts toward the customer's orders
 	amount   int64          // before discounts
-	returned int64          // of it, the goods that came back
-	emptied  bool           // all goods came back, though shipping or fees may remain
+	returned int64          // value of returned items
+	emptied  bool           // all items returned, though shipping or fees may remain
 	earned   []*earnedBy
-	// seen is, by shard, the record up to which earned was read; wrote what was written since by whoever
-	// has the order in hand, by card.
+	// seen is the per-shard sequence up to which earned was read. wrote holds this settlement's
+	// later writes, by card.
 	seen  []uint64
 	wrote map[shard.CodePlace]uint64
 }
 
-// earnedBy is what an order has earned by one rule.
+// earnedBy holds an order's earnings under one rule.
 type earnedBy struct {
 	card   shard.CodeView
 	newest shard.Earned
 	sum    int64 // of the entries, minus the debt they created
 	causes []coupon.ID
 	since  int64 // when the first entry was made
-	until  int64 // when its points end; 0: never
-	from   int64 // when new ones come; 0: at once
-	// waits are those that are pending, as the records say; waited: some were.
+	until  int64 // expiry of the points; 0 means never
+	from   int64 // activation time of new points; 0 means immediately
+	// waits holds the currently pending points. earnedBy.waited is set if there ever were any.
 	waits  shard.Pending
 	waited bool
-	// anew: the order was placed again, and First and Of of newest are no entry's yet.
+	// anew means that newest.First and newest.Of were recalculated but not yet written.
 	anew bool
 
 	basis    coupon.ID // the order's record for which newest.First was evaluated
@@ -62,9 +60,9 @@ type earnedBy struct {
 	indebted bool      // an entry created debt
 }
 
-// settleOrder makes the ledgers agree with an order after one of its records. The order may be
-// further by then: what it earned at first is that of its last turn (earnings_again.go), and what
-// of it stands is that of now. So it does not matter which of its states somebody has looked at.
+// settleOrder reconciles the ledgers with an order after one of its records. The initial points
+// come from its last trigger and the retained share from its current state, so the result is
+// independent of which intermediate states were seen.
 func (e *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
 	e.rewarding.RLock()
 	defer e.rewarding.RUnlock()
@@ -110,7 +108,7 @@ func (by *earnedBy) hasSettled(id coupon.ID) bool {
 	return slices.ContainsFunc(by.causes, func(cause coupon.ID) bool { return cause.Slot == id.Slot && cause.Seq >= id.Seq })
 }
 
-// readEarning reads the order of a record; nil where there is none, or nobody's.
+// readEarning loads a record's order. It returns nil if there is no order or no customer.
 func (e *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (*earningOrder, error) {
 	begun := offers.RedeemedOn{G: g, Rec: *rec}
 	for begun.Rec.Kind == shard.KindRollback || begun.Rec.Kind == shard.KindOrderRollback || begun.Rec.Kind == shard.KindReturn ||
@@ -124,7 +122,7 @@ func (e *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGr
 		return nil, nil // redeemed without an order
 	}
 	o := &earningOrder{ShopOrder: &offers.ShopOrder{Name: begun.Rec.OrderName()}}
-	// First what it has earned, then the order: that is no older than what others have settled.
+	// Read the earnings first, so that the order is at least as new as they are.
 	if err := e.readEarned(rec.Project, o); err != nil {
 		return nil, err
 	}
@@ -143,7 +141,7 @@ func (e *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGr
 	return o, nil
 }
 
-// weighOrder finds out whose an order is, and what of it stands.
+// weighOrder derives an order's customer, status and returned amount.
 func (e *Loyalty) weighOrder(c *core.Call, o *earningOrder) (err error) {
 	if o.shown, err = e.offers.ShowOrder(o.AsRedeemed()); err != nil {
 		return err
@@ -155,14 +153,14 @@ func (e *Loyalty) weighOrder(c *core.Call, o *earningOrder) (err error) {
 		if o.customer == (coupon.ID{}) {
 			o.customer = r.Rec.Customer
 		}
-		if r.Replaced { // what stands is in the redemptions that have its place
+		if r.Replaced { // its replacements count instead
 			continue
 		}
 		if before, err := e.isOfBefore(c, o.ShopOrder, r); before || err != nil {
 			if err != nil {
 				return err
 			}
-			continue // its goods are not those of now
+			continue // from an earlier placement
 		}
 		back, err := goodsBack(r.G, &r.Rec, o.until)
 		if err != nil {
@@ -184,7 +182,7 @@ func (e *Loyalty) weighOrder(c *core.Call, o *earningOrder) (err error) {
 	return nil
 }
 
-// goodsBack is what goods cost that came back of a redemption up to a moment, before its discounts.
+// goodsBack returns the pre-discount value of a redemption's items returned by until.
 func goodsBack(g *core.ShardGroup, red *shard.Record, until offers.Moment) (value int64, err error) {
 	var back shard.Record
 	if ok, err := offers.NewestReversal(g, shard.KindReturn, red, &back); !ok {
@@ -215,7 +213,7 @@ func goodsBack(g *core.ShardGroup, red *shard.Record, until offers.Moment) (valu
 	for i := range res.Lines {
 		units := new(promo.Refund).Left(res, i)
 		cost, added := res.Lines[i].Amount, res.Lines[i].Quantity-res.Lines[i].InitialQuantity
-		if added > 0 { // what a code has put in has earned nothing, and comes back first
+		if added > 0 { // free units earned nothing and are returned first
 			cost = res.Lines[i].InitialAmount
 		}
 		value += shareOf(cost, units-done.Sum.Left(res, i)-added, units-added)
@@ -227,7 +225,7 @@ func goodsBack(g *core.ShardGroup, red *shard.Record, until offers.Moment) (valu
 	return value, nil
 }
 
-// shareOf is n × part ÷ whole without the fraction; part is at most whole.
+// shareOf returns n × part ÷ whole, rounded down, with part capped at whole.
 func shareOf(n, part, whole int64) int64 {
 	if part <= 0 || whole <= 0 {
 		return 0
@@ -237,9 +235,9 @@ func shareOf(n, part, whole int64) int64 {
 	return int64(share)
 }
 
-// readEarned reads what the order has earned so far.
+// readEarned loads the order's ledger entries.
 func (e *Loyalty) readEarned(project uint32, o *earningOrder) error {
-	for i := range e.core.Shards { // before it is read
+	for i := range e.core.Shards { // capture the watermarks before reading
 		seq, _ := e.offers.Views.Watermark(i)
 		o.seen = append(o.seen, seq)
 	}
@@ -273,7 +271,8 @@ func (e *Loyalty) readEarned(project uint32, o *earningOrder) error {
 	return nil
 }
 
-// due is how many of its first points an order has by now. The rounding is the customer's.
+// due returns the share of its initial points that an order retains, rounded in the customer's
+// favor.
 func (o *earningOrder) due(first *shard.Earned) int64 {
 	if !o.counts {
 		return 0
@@ -282,13 +281,14 @@ func (o *earningOrder) due(first *shard.Earned) int64 {
 	return first.First - shareOf(first.First, gone, first.Of)
 }
 
-// adjust gives points back that an order has not earned any more, or returns them to the customer.
+// adjust deducts or restores points to match the order.
 func (e *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, cause *shard.Record) error {
 	points, entry, err := e.adjustment(ctx, c, o, by, cause)
 	if entry == nil || err != nil {
 		return err
 	}
-	if entry.Stands > by.newest.Stands && by.waits.Amount == 0 && by.waited && by.sum == 0 { // as at first
+	// restart the pending period
+	if entry.Stands > by.newest.Stands && by.waits.Amount == 0 && by.waited && by.sum == 0 {
 		by.from, by.until = e.comeAgain(by.newest.Rule, cause.Stamp)
 	}
 	return e.changeEarned(ctx, c, o, by, points, entry)
@@ -319,9 +319,8 @@ func (e *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder,
 	return -back, entry, err
 }
 
-// takenByHand reports whether the shop has taken just as many points off the card since the order
-// earned them, as applications do that know of no rule: then they are not taken twice. Each such
-// entry stands for one order.
+// takenByHand reports whether the shop has manually deducted exactly these points since they were
+// earned, to avoid deducting twice. Each manual entry matches one order.
 func (e *Loyalty) takenByHand(by *earnedBy, points int64) (bool, error) {
 	page, err := e.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: by.card.Project, From: by.since, Limit: offers.LedgerLookMax,
 		Code: &views.Place{Slot: by.card.Slot, Ordinal: by.card.Ordinal}})
@@ -346,12 +345,11 @@ func (e *Loyalty) takenByHand(by *earnedBy, points int64) (bool, error) {
 	return points > 0 && free > 0, nil
 }
 
-// joinsWithin is how long after an order its customer may become a member and have points for it:
-// shops do both in one step.
+// joinsWithin is how many milliseconds after an order a customer may join and still earn for it.
+// Shops do both in one step.
 const joinsWithin = 1000
 
-// memberOf finds the card that a customer had in a program at an instant: the first that can be
-// used, else one that is switched off.
+// memberOf returns the customer's card in a program at the given time, preferring an enabled one.
 func (e *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog.Campaign, at int64) (card *shard.CodeView, err error) {
 	for _, person := range e.core.ShardOf(customer.Slot).State.Persons(customer) {
 		page, err := e.offers.Views.Codes(views.CodeQuery{Project: project, Campaign: program.Ordinal, Holder: person, Limit: offers.LedgerLookMax})

@@ -10,30 +10,28 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// An order is placed again when everything that was redeemed on it was rolled back and something is
-// redeemed under its number once more. It earns by what it is then: goods and returns of before are
-// another order's.
+// An order is placed again when all its redemptions were rolled back and a new one uses its source
+// ID. Earlier items and returns then no longer affect its points.
 
-// turn is a record by which an order begins to earn: something was redeemed on it, or the shop says that
-// it is paid, for the first time, after it was cancelled, or for other goods. Once the shop says which orders are paid,
-// what is redeemed begins nothing.
+// turn is a record that makes an order earn: a redemption, or a payment (the first, after
+// cancellation, or for changed items). Redemptions after the order is settled are not triggers.
 type turn struct {
 	rec *shard.Record
-	// placed: the order was placed by it, for the first time or again.
+	// placed is set if rec placed the order, initially or again.
 	placed bool
 	// purchase determines the rules and tier: rec, or for a change the purchase that it amends.
 	purchase *shard.Record
 }
 
-// turnsOf finds the turns of an order since it was placed last. They follow from its records alone, so it does
-// not matter which of them were there when somebody looked at the order before. rec is one that is known to be there.
+// turnsOf returns the triggers since the order was last placed. They depend only on its records,
+// which include rec.
 func (e *Loyalty) turnsOf(c *core.Call, o *earningOrder, rec *shard.Record) (turns []turn, err error) {
 	sales, err := e.salesOf(c, o.ShopOrder)
 	if err != nil {
 		return nil, err
 	}
 	if rec.Kind == shard.KindSale && !slices.ContainsFunc(sales, func(s *shard.Record) bool { return s.ID == rec.ID }) {
-		sales = append(slices.Clone(sales), rec) // one of more than are read
+		sales = append(slices.Clone(sales), rec) // beyond the read limit
 		slices.SortFunc(sales, func(a, b *shard.Record) int { return offers.MomentOf(a).Compare(offers.MomentOf(b)) })
 	}
 	var purchase *shard.Record
@@ -63,9 +61,8 @@ func (e *Loyalty) turnsOf(c *core.Call, o *earningOrder, rec *shard.Record) (tur
 	return turns, nil
 }
 
-// followTurns has an order that has earned before earn by what it is now, if there was a turn since: it was
-// placed again, or the shop says that it is paid for another amount, which no goods that came back
-// explain. cause is the last such turn, nil for none.
+// followTurns recalculates earnings if the order was since placed again, or paid with a different
+// amount not explained by returns. cause is the last such trigger, or nil.
 func (e *Loyalty) followTurns(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, turns []turn) (cause *shard.Record, err error) {
 	known := 0
 	for i, t := range turns {
@@ -89,7 +86,7 @@ func (e *Loyalty) followTurns(ctx context.Context, c *core.Call, o *earningOrder
 		if err := e.earnAnew(ctx, c, o, then, by, t); err != nil {
 			return nil, err
 		}
-		if same && by.newest.First == before.newest.First { // other codes or goods, which earn the same
+		if same && by.newest.First == before.newest.First { // changed, but earns the same
 			*by = before
 			continue
 		}
@@ -100,8 +97,8 @@ func (e *Loyalty) followTurns(ctx context.Context, c *core.Call, o *earningOrder
 	return cause, nil
 }
 
-// isOfBefore reports a redemption that was rolled back before the order was placed again. On an order
-// that the shop had written down as paid by then, the goods are the same whatever code is on it.
+// isOfBefore reports whether r was rolled back before the order was placed again. That excludes
+// orders already paid, whose items do not depend on the code.
 func (e *Loyalty) isOfBefore(c *core.Call, o *offers.ShopOrder, r *offers.RedeemedOn) (bool, error) {
 	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
 	if r.Over == (offers.Moment{}) || offers.MomentOf(newest).Compare(r.Over) < 0 {
@@ -111,7 +108,7 @@ func (e *Loyalty) isOfBefore(c *core.Call, o *offers.ShopOrder, r *offers.Redeem
 	return sale == nil || sale.Uses == 0, err
 }
 
-// salesOf is all that the shop has said of an order, the oldest first.
+// salesOf returns an order's sale records, oldest first.
 func (e *Loyalty) salesOf(c *core.Call, o *offers.ShopOrder) ([]*shard.Record, error) {
 	if o.Sale == nil || len(o.Sales) > 0 {
 		return o.Sales, nil
@@ -125,17 +122,17 @@ func (e *Loyalty) salesOf(c *core.Call, o *offers.ShopOrder) ([]*shard.Record, e
 		if ok, err := offers.Record(e.core.Shards[ref.Shard], ref.Seq, rec); !ok {
 			return nil, offers.HistoryError(c, err)
 		}
-		if !offers.MomentOf(o.Sale).IsBefore(rec) { // else it is newer than what was read of the order
+		if !offers.MomentOf(o.Sale).IsBefore(rec) { // skip records newer than the loaded order
 			o.Sales = append(o.Sales, rec)
 		}
 	}
-	if n := len(o.Sales); n == 0 || o.Sales[n-1].ID != o.Sale.ID { // there are more than are read
+	if n := len(o.Sales); n == 0 || o.Sales[n-1].ID != o.Sale.ID { // beyond the read limit
 		o.Sales = append(o.Sales, o.Sale)
 	}
 	return o.Sales, nil
 }
 
-// saleAsOf is what the shop had said of an order at a moment; nil for nothing.
+// saleAsOf returns the latest sale record at the given moment, or nil.
 func (e *Loyalty) saleAsOf(c *core.Call, o *offers.ShopOrder, at offers.Moment) (found *shard.Record, err error) {
 	if o.Sale == nil || !at.IsBefore(o.Sale) {
 		return o.Sale, nil
@@ -150,7 +147,7 @@ func (e *Loyalty) saleAsOf(c *core.Call, o *offers.ShopOrder, at offers.Moment) 
 	return found, err
 }
 
-// orderAsOf is the order as it was when one of its records was written.
+// orderAsOf returns the order as of rec.
 func (e *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (*earningOrder, error) {
 	at := offers.MomentOf(rec)
 	sale, err := e.saleAsOf(c, o.ShopOrder, at)

@@ -14,27 +14,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Points follow orders: this worker reads the journals of projects with earning rules, and settles
-// each record of an order (earnings.go). To settle one twice changes nothing, so how far it
-// has come is noted only now and then, in a document of the project.
+// The earnings worker reads the journals and settles each order record. Settling is idempotent, so
+// its per-project checkpoint is written only occasionally.
 
-// earningsContent is what the document of a project says.
 type earningsContent struct {
-	After []uint64 `json:"after"` // by shard: the record up to which all orders were settled
+	After []uint64 `json:"after"` // last settled sequence, by shard
 }
 
 const (
 	earningsEvery = 200 * time.Millisecond
-	// earningsNoted is how many records are read before that is noted, which a start may read
-	// once more. Few records are noted after earningsNotedEvery: the code of a reward that was given
-	// may be deleted by then, and nothing but the code tells that it was.
+	// earningsNoted bounds replay after a restart. earningsNotedEvery also bounds it in time: a
+	// reward's code is the only evidence that it was issued, and may later be deleted.
 	earningsNoted      = 10_000
 	earningsNotedEvery = time.Minute
-	// earningsKey is the name of the one document of its kind that a project has.
+	// earningsKey is the key of a project's checkpoint.
 	earningsKey = "journal"
 )
 
-// orderKinds are the records that change what an order has earned, and the events that earn something.
+// orderKinds are the record kinds that affect earnings.
 var orderKinds = []shard.Kind{shard.KindSale, shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindHappening}
 
 // followedKinds adds the credits and merges that can repay a debt on another card.
@@ -42,7 +39,7 @@ func followedKinds() []shard.Kind {
 	return slices.Concat(orderKinds, []shard.Kind{shard.KindBalance, shard.KindCustomer})
 }
 
-// followOrders has the orders of a project settled from now on.
+// followOrders starts settling a project's orders from the current position.
 func (e *Loyalty) followOrders(ctx context.Context, c *core.Call) error {
 	if _, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentEarnings, earningsKey); ok {
 		return nil
@@ -55,7 +52,7 @@ func (e *Loyalty) followOrders(ctx context.Context, c *core.Call) error {
 	own.Key = "" // the caller's is for the rule
 	err := e.noteEarnings(ctx, &own, nil, &now)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
-		return nil // somebody else was faster
+		return nil // created concurrently
 	}
 	return err
 }
@@ -73,7 +70,7 @@ func (e *Loyalty) noteEarnings(ctx context.Context, c *core.Call, d *catalog.Doc
 	return err
 }
 
-// Renumber satisfies core.Renumber for what this worker and that of referrals have noted.
+// Renumber implements core.Renumber for the earnings and referral checkpoints.
 func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) {
 	switch {
 	case d.Kind == catalog.DocumentEarnings && d.Key == earningsKey:
@@ -88,7 +85,7 @@ func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) 
 	return nil, nil
 }
 
-// earningsRun is how far the worker has come.
+// earningsRun is the worker's in-memory progress.
 type earningsRun struct {
 	seen     uint64 // index of the catalog
 	projects map[uint32]bool
@@ -97,7 +94,6 @@ type earningsRun struct {
 	notedAt  time.Time
 }
 
-// runEarnings runs until ctx ends.
 func (e *Loyalty) runEarnings(ctx context.Context) {
 	t := time.NewTicker(earningsEvery)
 	defer t.Stop()
@@ -116,7 +112,7 @@ func (e *Loyalty) runEarnings(ctx context.Context) {
 	}
 }
 
-// settleOrders settles what there is. After an error it goes on at the same record the next time.
+// settleOrders settles all new records. After an error, the next call resumes at the same record.
 func (e *Loyalty) settleOrders(ctx context.Context, run *earningsRun) error {
 	if v := e.core.Catalog.View(); v.Index() != run.seen {
 		run.follow(v)
@@ -134,8 +130,7 @@ func (e *Loyalty) settleOrders(ctx context.Context, run *earningsRun) error {
 	return e.noteRun(ctx, run)
 }
 
-// follow finds the projects whose orders earn points. A new one begins where the others are, or
-// before: what was settled is settled.
+// follow adds new earning projects, rewinding to their checkpoints if needed. Replay is safe.
 func (run *earningsRun) follow(v catalog.View) {
 	run.seen = v.Index()
 	for _, p := range v.Projects() {
@@ -182,7 +177,7 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 			return err
 		}
 		if !slices.Contains(orderKinds, rec.Kind) || rec.IsEarlierOrders() {
-			continue // of what was ordered elsewhere the cards brought their points along
+			continue // imported cards already include points for earlier orders
 		}
 		if rec.Kind == shard.KindHappening {
 			c := core.OwnCall(rec.Project)
@@ -199,7 +194,7 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 			continue
 		}
 		if name := string(rec.OrderName()); settled[name] || rec.Kind != shard.KindSale && rec.Kind != shard.KindRedeem && rec.Kind != shard.KindOrder {
-			if err := e.offers.AwaitViews(ctx); err != nil { // the entries of a moment ago
+			if err := e.offers.AwaitViews(ctx); err != nil { // include entries just written
 				return err
 			}
 		} else {
@@ -217,7 +212,7 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 	return nil
 }
 
-// noteRun notes how far the worker has come, once in a while.
+// noteRun stores the position when a checkpoint is due.
 func (e *Loyalty) noteRun(ctx context.Context, run *earningsRun) error {
 	read := uint64(0)
 	for i := range run.after {

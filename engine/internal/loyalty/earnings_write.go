@@ -12,18 +12,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Entries of ledgers that orders make. Two nodes may settle one order around a change of leader. Each
-// entry rests on what was read of the ones before, up to a record; the card's shard refuses it where
-// another one was written since (shard.FlagPast), and the order is looked at again.
+// Two nodes may settle one order during a leader change. Each entry carries the sequence up to
+// which earlier entries were read; the shard rejects it if another was written since
+// (shard.FlagPast), and the order is settled again.
 
-// errEarnedMeanwhile: another order has earned something on the card, or somebody else has settled
-// this one, since it was read.
+// errEarnedMeanwhile means that the card's earnings changed after they were read.
 var errEarnedMeanwhile = errors.New("the card's earned points have changed")
 
 // reasonCanceled is stored in ledger entries and compared by readEarned. Do not reword it.
 const reasonCanceled = "the order was cancelled"
 
-// again calls settle until it has seen what the card's shard has.
+// again reruns settle after errEarnedMeanwhile, once the views have caught up.
 func (e *Loyalty) again(ctx context.Context, c *core.Call, settle func() error) error {
 	for range offers.AttemptsMax {
 		if err := settle(); !errors.Is(err, errEarnedMeanwhile) {
@@ -36,7 +35,7 @@ func (e *Loyalty) again(ctx context.Context, c *core.Call, settle func() error) 
 	return core.Fail(c, wire.KeyUnavailable, "The card was modified concurrently; the order will be processed again")
 }
 
-// seenOn is the record up to which is known what orders have earned on a card.
+// seenOn returns the sequence up to which a card's earnings were read.
 func (o *earningOrder) seenOn(g *core.ShardGroup, card *shard.CodeView) uint64 {
 	return max(o.seen[g.Index], o.wrote[shard.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}])
 }
@@ -48,8 +47,8 @@ func (o *earningOrder) note(card *shard.CodeView, seq uint64) {
 	o.wrote[shard.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}] = seq
 }
 
-// changeEarned writes an entry of what an order earned. A card that has less than what is to be
-// taken loses its balance and owes the rest.
+// changeEarned writes an earnings entry. A deduction above the balance empties the card and leaves
+// a debt.
 func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, points int64, entry *shard.Earned) error {
 	g := e.core.ShardOf(by.card.Slot)
 	key := binary.LittleEndian.AppendUint32([]byte(e.offers.RedemptionID(entry.Cause)), entry.Rule)
@@ -90,8 +89,8 @@ func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrde
 	return core.Fail(c, wire.KeyUnavailable, "The balance was modified concurrently; the points will be deducted later")
 }
 
-// freeOn is how many points can be taken off a card. Where they are fewer than wanted, its reservations end, and then
-// other cards of its holder give theirs.
+// freeOn returns a card's deductible points. If they fall short of wanted, it releases the card's
+// reservations and then draws on the holder's other cards.
 func (e *Loyalty) freeOn(ctx context.Context, c *core.Call, card *shard.CodeView, wanted int64) (int64, error) {
 	var l shard.Look
 	look := func() int64 {
@@ -101,7 +100,7 @@ func (e *Loyalty) freeOn(ctx context.Context, c *core.Call, card *shard.CodeView
 	if free := look(); free >= wanted {
 		return free, nil
 	}
-	if l.View.ReservedBalance > 0 { // else a reservation would keep what was not earned
+	if l.View.ReservedBalance > 0 { // reservations must not protect unearned points
 		if err := e.offers.ReleaseCard(ctx, c, &l.View); err != nil {
 			return 0, err
 		}

@@ -11,11 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// joinChannel is that of the publication by which a customer joins a program with auto_join.
 const joinChannel = "AUTO_JOIN"
 
-// join gives a customer who has earned points a card of the program. Asked again, as after a crash, it finds the same
-// card. Nil: there is none to give, and the orders of others do not wait for one.
+// join idempotently assigns the customer a card. It returns nil if none is available, so that other
+// orders are not blocked.
 func (e *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
 	c := core.OwnCall(program.Project)
 	given, err := e.handout.PublishTo(ctx, &handout.Publishing{C: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,

@@ -8,16 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Points that end are gone at that instant without anybody's doing. What this worker adds is their
-// entry in the ledger, and with it an event.
+// Points expire by time alone. This worker only adds the ledger entry and event.
 
 const (
 	pointsEvery = 200 * time.Millisecond
-	// pointsAtOnce bounds the cards of one log entry: a redemption waits for them.
+	// pointsAtOnce bounds the cards per log entry, since redemptions wait behind it.
 	pointsAtOnce = 500
 )
 
-// runEndedPoints runs until ctx ends.
 func (e *Loyalty) runEndedPoints(ctx context.Context) {
 	t := time.NewTicker(pointsEvery)
 	defer t.Stop()
@@ -37,7 +35,7 @@ func (e *Loyalty) runEndedPoints(ctx context.Context) {
 	}
 }
 
-// noteEndedPoints asks for the records of what has ended by the clock.
+// noteEndedPoints proposes ledger entries for expired points.
 func (e *Loyalty) noteEndedPoints(ctx context.Context, g *core.ShardGroup) error {
 	for now := g.State.Now(); g.State.NextEnd() <= max(now, e.core.Clock.UnixMilli()); now = g.State.Now() {
 		cards := g.State.EndedCards(nil, max(now, e.core.Clock.UnixMilli()), pointsAtOnce)
@@ -53,7 +51,7 @@ func (e *Loyalty) noteEndedPoints(ctx context.Context, g *core.ShardGroup) error
 			return err
 		}
 		if replies[0].Seq == 0 {
-			return nil // too late, or no room: the next time
+			return nil // past the deadline or at capacity; retry on the next tick
 		}
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 )
 
-// Loyalty does for one engine what the package promises.
+// Loyalty is the loyalty service of one engine.
 type Loyalty struct {
 	core    *core.Core
 	node    *node.Node
@@ -27,7 +27,7 @@ type Loyalty struct {
 	withholding sync.Mutex // serializes withholdRewards
 }
 
-// New returns it for what is on offer.
+// New returns the loyalty service.
 func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Handout) *Loyalty {
 	return &Loyalty{core: c, node: n, offers: o, handout: h, ordersEarned: newOrdersEarned(c.Registerer)}
 }

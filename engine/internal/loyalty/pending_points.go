@@ -16,15 +16,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Pending points were earned by an order and come to the card some days later. They lie on the card,
-// so that nobody has to do anything when they come; see shard.Pending.
+// Pending points activate some days after they are earned. They are stored on the card, so
+// activation needs no worker; see shard.Pending.
 
 const (
-	// pendingDaysMax is that of Voucherify.
+	// pendingDaysMax matches Voucherify.
 	pendingDaysMax = 90
 )
 
-// checkPending says what is wrong with how long points of a rule are pending, and where.
+// checkPending returns the invalid field and the reason, if any.
 func checkPending(w *wire.PendingPeriod) (field, why string) {
 	switch {
 	case w == nil || *w == wire.PendingPeriod{}:
@@ -37,7 +37,7 @@ func checkPending(w *wire.PendingPeriod) (field, why string) {
 	return "", ""
 }
 
-// comeAt is when the points of a rule come to a card that are earned at an instant; 0: at once.
+// comeAt returns when points earned at the given time activate; 0 means immediately.
 func (e *Loyalty) comeAt(program *catalog.Campaign, r *offers.EarningContent, at int64) int64 {
 	if r == nil || r.Wait == 0 || program == nil {
 		return 0
@@ -46,8 +46,7 @@ func (e *Loyalty) comeAt(program *catalog.Campaign, r *offers.EarningContent, at
 	return time.UnixMilli(at).In(zone).AddDate(0, 0, int(r.Wait)).UnixMilli()
 }
 
-// comeAgain says when points come and end that an order gets again by a rule. One that is gone has
-// them come at once.
+// comeAgain returns the activation and expiry of restored points, or zeros if the rule was deleted.
 func (e *Loyalty) comeAgain(rule uint32, at int64) (from, until int64) {
 	v := e.core.Catalog.View()
 	d := v.Document(rule)
@@ -60,14 +59,14 @@ func (e *Loyalty) comeAgain(rule uint32, at int64) (from, until int64) {
 	return from, e.offers.EndOfEarned(program, r, max(from, at))
 }
 
-// notePending follows an entry of what an order has earned: what of it is pending.
+// notePending updates the pending state from a ledger entry.
 func (by *earnedBy) notePending(rec *shard.Record) {
 	switch {
 	case rec.Kind == shard.KindPending && rec.Ref == (coupon.ID{}):
 		by.waits, by.waited = shard.Pending{ID: rec.ID, Amount: rec.Order}, true
 	case rec.Kind == shard.KindPending:
 		by.waits.Amount = rec.Order
-	case rec.Ref != (coupon.ID{}) && rec.Ref == by.waits.ID: // they have come
+	case rec.Ref != (coupon.ID{}) && rec.Ref == by.waits.ID: // activated
 		by.waits, by.until = shard.Pending{}, offers.EndOf(rec)
 	}
 	if by.waits.Amount == 0 {
@@ -75,8 +74,7 @@ func (by *earnedBy) notePending(rec *shard.Record) {
 	}
 }
 
-// changeWaiting writes what changes of the pending points of an order: new ones, or another number of
-// those that there are.
+// changeWaiting creates or adjusts an order's pending points.
 func (e *Loyalty) changeWaiting(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, points int64, entry *shard.Earned, id core.Identity) error {
 	q := shard.ChangePending{Ordinal: by.card.Ordinal, Project: by.card.Project, ID: by.waits.ID, Amount: points, Details: e.detailsOfEarned(o, 1, entry)}
 	if q.ID == (coupon.ID{}) {
@@ -91,7 +89,7 @@ func (e *Loyalty) changeWaiting(ctx context.Context, c *core.Call, o *earningOrd
 		return err
 	case reply.Outcome == coupon.OK:
 		o.note(&by.card, reply.Seq)
-	case reply.Outcome == coupon.LookAgain: // or pending points have come
+	case reply.Outcome == coupon.LookAgain: // also if the points have activated
 		return errEarnedMeanwhile
 	case reply.Outcome != coupon.NotFound:
 		return core.Refused(c, reply.Outcome, "")
@@ -105,7 +103,6 @@ func (e *Loyalty) proposePending(ctx context.Context, c *core.Call, slot uint16,
 	})
 }
 
-// waiting finds pending points of a card.
 func waiting(card *shard.CodeView, id coupon.ID) (found shard.Pending, ok bool) {
 	card.EachPending(func(p shard.Pending) {
 		if p.ID == id {
@@ -119,7 +116,7 @@ func pendingShape() *offers.Shape {
 	return offers.ShapeOf[wire.PendingPoints]("entry of pending points", wire.ListData)
 }
 
-// PendingPoints lists what is to come to a card, or with member "" to all cards of a program.
+// PendingPoints lists the pending points of a card, or of the whole program if member is "".
 func (e *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, member string, p offers.Page) (*wire.List[wire.PendingPoints], error) {
 	var cards []*shard.CodeView
 	if member != "" {
@@ -140,7 +137,7 @@ func (e *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, membe
 		return nil, err
 	}
 	if p.Order == "" {
-		p.Order = "created_at" // what comes first comes first
+		p.Order = "created_at" // earliest first
 	}
 	out, err := offers.SelectPage(e.offers, &c, p, &offers.Listing[wire.PendingPoints]{Shape: pendingShape(), Cursor: offers.CursorPoints, Wanted: w,
 		Encode: func(dst []byte, o *wire.PendingPoints) ([]byte, error) { return wire.AppendObject(dst, o) },
@@ -196,7 +193,7 @@ func (e *Loyalty) pendingOf(card *shard.CodeView, p *shard.Pending) wire.Pending
 	return out
 }
 
-// ChangePendingPoints adds to pending points or takes some of them; all: they are cancelled.
+// ChangePendingPoints adjusts pending points, or cancels them if all is set.
 func (e *Loyalty) ChangePendingPoints(ctx context.Context, c core.Call, program, member, id string, points wire.Opt[int64], all bool) (*wire.PointsChanged, error) {
 	if n, ok := points.Get(); !all && (!ok || n == 0 || n < -coupon.AmountMax || n > coupon.AmountMax) {
 		return nil, core.Field(&c, wire.KeyInvalidAddBalanceParams, "points", "is required and must not be 0")
@@ -212,7 +209,7 @@ func (e *Loyalty) ChangePendingPoints(ctx context.Context, c core.Call, program,
 	})
 }
 
-// ActivatePendingPoints has pending points come now.
+// ActivatePendingPoints activates pending points immediately.
 func (e *Loyalty) ActivatePendingPoints(ctx context.Context, c core.Call, program, member, id string) (*wire.PointsChanged, error) {
 	return e.editPending(ctx, &c, program, member, id, "activate", func(_ *shard.Pending, q *shard.ChangePending) { q.Now = true })
 }
@@ -235,9 +232,9 @@ func (e *Loyalty) editPending(ctx context.Context, c *core.Call, program, member
 		return nil, core.Missing(c, "pending points", id)
 	}
 	if edit(&found, &q); !there && !q.Now {
-		q.Amount = -1 // a retry, which the key answers; else there is nothing to take it of
+		q.Amount = -1 // a retry is replayed by its key; anything else fails
 	}
-	q.Details = found.Details // so that the order knows of it
+	q.Details = found.Details // keeps the link to the order
 	said := e.core.FingerprintOf(core.OpPending, []byte(id), []byte(act))
 	reply, err := e.proposePending(ctx, c, l.View.Slot, e.core.Identify(c, core.OpPending, said), &q)
 	switch {
@@ -253,8 +250,7 @@ func (e *Loyalty) editPending(ctx context.Context, c *core.Call, program, member
 	return e.renderPending(c, e.core.ShardOf(l.View.Slot), &reply)
 }
 
-// renderPending answers with the record of a change: of what is pending, or of the balance where
-// points have come by it.
+// renderPending renders the record of an adjustment or activation.
 func (e *Loyalty) renderPending(c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.PointsChanged, error) {
 	var rec shard.Record
 	if ok, err := offers.Record(g, reply.Seq, &rec); !ok {

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A loyalty program is a campaign whose vouchers are loyalty cards, and its members are these
-// cards. What this file has of them is their second address, with the checks that it brings.
+// A loyalty program is a campaign of loyalty cards, and its members are those cards. These methods
+// wrap the campaign and voucher operations with type checks.
 
 // CreateLoyaltyProgram creates a campaign of loyalty cards.
 func (e *Loyalty) CreateLoyaltyProgram(ctx context.Context, c core.Call, req *wire.CampaignCreate) (*wire.Campaign, error) {
@@ -19,7 +19,7 @@ func (e *Loyalty) CreateLoyaltyProgram(ctx context.Context, c core.Call, req *wi
 	if program.CampaignType = cmp.Or(req.CampaignType, wire.CampaignLoyaltyProgram); program.CampaignType != wire.CampaignLoyaltyProgram {
 		return nil, core.Field(&c, wire.KeyInvalidCampaignParams, "campaign_type", "must be "+wire.CampaignLoyaltyProgram+" or omitted")
 	}
-	if req.Voucher != nil && req.Voucher.Type == "" { // there is one that it can be
+	if req.Voucher != nil && req.Voucher.Type == "" {
 		card := *req.Voucher
 		card.Type, program.Voucher = wire.VoucherLoyalty, &card
 	}
@@ -51,7 +51,7 @@ func (e *Loyalty) DeleteLoyaltyProgram(ctx context.Context, c core.Call, ref str
 	return e.offers.DeleteCampaign(ctx, c, ref)
 }
 
-// Member reads a card by its code or id. program is the campaign that it must be of, or "".
+// Member returns a card by code or ID. It must belong to program, unless that is "".
 func (e *Loyalty) Member(ctx context.Context, c core.Call, program, ref string) (*wire.Voucher, error) {
 	if _, err := e.offers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func (e *Loyalty) Members(ctx context.Context, c core.Call, program string, q of
 	return e.offers.Vouchers(ctx, c, q)
 }
 
-// AddMember gives a customer a card of a program: the one that the request names, or a free one.
+// AddMember assigns a customer the requested card, or any unassigned one.
 func (e *Loyalty) AddMember(ctx context.Context, c core.Call, program string, req *wire.PublicationCreate) (*wire.Voucher, error) {
 	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
@@ -91,7 +91,7 @@ func (e *Loyalty) AddMember(ctx context.Context, c core.Call, program string, re
 	return e.offers.Voucher(ctx, c, out.VouchersID[0])
 }
 
-// ChangePoints adds points to a card or takes some off.
+// ChangePoints credits or debits points.
 func (e *Loyalty) ChangePoints(ctx context.Context, c core.Call, program, ref string, req *wire.PointsChange) (*wire.PointsChanged, error) {
 	l, err := e.offers.FindMember(ctx, &c, program, ref)
 	if err != nil {
@@ -117,7 +117,7 @@ func (e *Loyalty) MemberTransactions(ctx context.Context, c core.Call, program, 
 	return e.offers.Transactions(ctx, c, ref, p)
 }
 
-// MemberActivity lists everything that happened to a card.
+// MemberActivity lists a card's events.
 func (e *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.Event], error) {
 	if _, err := e.offers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
@@ -130,8 +130,8 @@ func (e *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref 
 	return out, nil
 }
 
-// ProgramTransactions lists the ledgers of all cards of a program as one. What cards began with
-// that were imported together stands in the ledger of each.
+// ProgramTransactions lists the ledger entries of all cards in a program. Imported opening balances
+// appear only in each card's own ledger.
 func (e *Loyalty) ProgramTransactions(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.Transaction], error) {
 	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ReferredBy finds the referral that succeeds by an event; nil for none. A page of the shop is not
-// told whether a code exists: there one that does not count is passed over.
+// ReferredBy returns the referral that an event converts, or nil. For public keys an invalid code
+// is ignored, so as not to reveal whether it exists.
 func (e *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.Referred, error) {
 	if req.Referral == nil || req.Referral.Code+req.Referral.ReferrerID == "" {
 		return nil, nil
@@ -42,7 +42,7 @@ func (e *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custom
 	return &shard.Referred{Campaign: campaign.Ordinal, Code: shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}}, nil
 }
 
-// referralCode finds the code that an event names, or one of the referrer whom it names.
+// referralCode finds an event's referral code, directly or through the referrer.
 func (e *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.CustomEvent) (l *shard.Look, refusal *wire.Error, err error) {
 	if req.Referral.Code == "" {
 		return e.codeOfReferrer(ctx, c, req)
@@ -59,7 +59,7 @@ func (e *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.Cust
 	return l, nil, nil
 }
 
-// codeOfReferrer finds a code whose program is about the event.
+// codeOfReferrer finds the referrer's code whose program converts on the event.
 func (e *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.CustomEvent) (*shard.Look, *wire.Error, error) {
 	who, err := e.offers.CurrentCustomer(ctx, c, req.Referral.ReferrerID, core.RoleUser)
 	if core.IsKey(err, wire.KeyNotFound) {
@@ -83,7 +83,7 @@ func (e *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.Cu
 	return nil, core.Field(c, wire.KeyInvalidPayload, "referral.referrer_id", "has no code in a referral program with the conversion event "+req.Event), nil
 }
 
-// isClosed says why a code refers nobody at the moment.
+// isClosed returns an error if the code or its campaign is disabled or expired.
 func (e *Loyalty) isClosed(c *core.Call, l *shard.Look) *wire.Error {
 	campaign := e.core.Catalog.View().Campaign(l.View.Campaign)
 	switch {

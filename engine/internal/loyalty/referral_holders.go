@@ -17,13 +17,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who has to do with a referral code: the referrer who has it, and the referees whom it has brought.
-// These have redeemed it or done what their referral succeeds by, which the journal knows, or somebody
-// has said so: each such request is a document of the program's campaign.
+// A referral code's holders are its referrer and its referees. Referees come from redemptions and
+// conversion events in the journal, or are added manually, with one campaign document per request.
 
 var refereeKind = core.DocumentKind{Kind: catalog.DocumentReferee, Name: "referee", Op: core.OpReferee, Invalid: wire.KeyInvalidPayload}
 
-// refereesContent is what one request has said.
+// refereesContent holds the referees added by one request.
 type refereesContent struct {
 	Customers []uint64 `json:"customers"` // see CustomerNumber
 	Metadata  wire.Raw `json:"metadata,omitempty"`
@@ -31,16 +30,15 @@ type refereesContent struct {
 
 const refereesPageMax = 1000
 
-// referee is a customer whom a code has brought.
+// referee is a referred customer.
 type referee struct {
 	id       coupon.ID
 	since    int64
 	metadata wire.Raw
-	said     *catalog.Document // nil: the journal knows it
+	said     *catalog.Document // nil if derived from the journal
 }
 
-// findReferral finds a referral code by its text or id. program is the campaign that it must be of,
-// or "".
+// findReferral finds a referral code by text or ID. It must belong to program, unless that is "".
 func (e *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, role string) (*shard.CodeView, error) {
 	of := uint32(0)
 	if program != "" {
@@ -65,7 +63,7 @@ func (e *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, 
 	return &l.View, nil
 }
 
-// ReferralHolders lists who has a referral code, and whom it has brought.
+// ReferralHolders lists a code's referrer and referees.
 func (e *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.ReferralHolder], error) {
 	code, err := e.findReferral(ctx, &c, program, ref, core.RoleViewer)
 	if err != nil {
@@ -104,7 +102,7 @@ func (e *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref
 	return out, nil
 }
 
-// holdersOf are all holders of a code, the first one first.
+// holdersOf returns a code's holders, oldest first.
 func (e *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []offers.Entry[wire.ReferralHolder], err error) {
 	referees, err := e.refereesOf(ctx, c, code)
 	if err != nil {
@@ -138,8 +136,7 @@ func (e *Loyalty) renderHolder(code *shard.CodeView, r *referee) wire.ReferralHo
 	return out
 }
 
-// refereesOf are the customers whom a code has brought, each once: first those of whom somebody has
-// said so.
+// refereesOf returns a code's distinct referees, manually added ones first.
 func (e *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []referee, err error) {
 	seen := map[coupon.ID]bool{{}: true, e.offers.LeadingID(code.Holder): true}
 	add := func(r referee) {
@@ -180,7 +177,7 @@ func (e *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.Code
 	return all, nil
 }
 
-// refereeDocuments are the requests that named referees of a code.
+// refereeDocuments returns the documents of a code's manually added referees.
 func (e *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Document) {
 	for _, d := range e.core.Catalog.View().DocumentsOfCampaign(code.Campaign) {
 		if d.Kind == catalog.DocumentReferee && strings.HasPrefix(d.Key, e.offers.VoucherID(code.Slot, code.Ordinal)+"/") {
@@ -190,7 +187,7 @@ func (e *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Documen
 	return all
 }
 
-// AddReferees says that a referral code has brought customers, who become known if they are not.
+// AddReferees adds referees to a code, creating unknown customers.
 func (e *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error) {
 	code, err := e.findReferral(ctx, &c, program, ref, core.RoleUser)
 	if err != nil {
@@ -239,7 +236,7 @@ func (e *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref str
 	return out, nil
 }
 
-// knowReferees finds the customers, or creates them once all of them make sense.
+// knowReferees validates all customers, then creates the missing ones.
 func (e *Loyalty) knowReferees(ctx context.Context, c *core.Call, code *shard.CodeView, said []wire.Customer) (ids []coupon.ID, err error) {
 	p := offers.ProjectOf(c, e.core.Catalog.View())
 	refs := make([]offers.CustomerRef, len(said))
@@ -268,7 +265,7 @@ func (e *Loyalty) knowReferees(ctx context.Context, c *core.Call, code *shard.Co
 	return ids, nil
 }
 
-// RemoveReferee takes back that a referral code has brought a customer.
+// RemoveReferee removes a manually added referee.
 func (e *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, holder string) error {
 	code, err := e.findReferral(ctx, &c, program, ref, core.RoleUser)
 	if err != nil {
@@ -300,7 +297,7 @@ func (e *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, 
 	return core.Fail(&c, wire.KeyUnavailable, "The referees were modified concurrently; try again")
 }
 
-// withoutReferee removes a customer from what one request has said. False: it was changed meanwhile.
+// withoutReferee removes a customer from a document. It returns false on conflict.
 func (e *Loyalty) withoutReferee(ctx context.Context, c *core.Call, d *catalog.Document, id coupon.ID) (done bool, err error) {
 	now := e.core.Catalog.View().Document(d.Ordinal)
 	if now == nil {

@@ -14,26 +14,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What both sides get for a referral. The referrer's reward is a publication whose name is the
-// redemption, or the event: names are kept for as long as the code of the reward is there. Who was
-// invited gets credits on a card. Those of an order are what the order has earned (shard.Earned), and
-// go back with it as points do, in part with a part.
+// The referrer's reward is a publication whose source ID is the redemption or event, which
+// deduplicates it for as long as the reward code exists. The referee gets card credits. With an
+// order these are earnings (shard.Earned) and are reversed proportionally, like points.
 
-// referralRule marks credits of a referral program among what an order has earned. No document of
-// the catalog has such an ordinal, so whoever looks for the earning rule finds that it is none.
+// referralRule returns the pseudo rule ordinal for referral credits. It matches no catalog
+// document.
 func referralRule(program *catalog.Campaign) uint32 { return referralBit | program.Ordinal }
 
 func isReferral(rule uint32) bool { return rule&referralBit != 0 }
 
 const referralBit = 1 << 31
 
-// settleReferral rewards one referral of a program, or takes the rewards back. The node that leads calls it a moment after the
-// order (runReferrals).
+// settleReferral issues or revokes the rewards of one referral.
 func (e *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *catalog.Campaign, g *core.ShardGroup, rec *shard.Record) error {
 	program := offers.ReferralShown(campaign)
 	byEvent := program.ConversionEventType == wire.EventOfCustomEvent
 	if by, ok := rec.Replaced(); ok && by.Next != (coupon.ID{}) || rec.GoesOnFrom() != (coupon.ID{}) {
-		return nil // the order was changed, and the code stays with it
+		return nil // the code carries over to the updated order
 	}
 	switch {
 	case rec.Kind == shard.KindHappening:
@@ -48,7 +46,7 @@ func (e *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *ca
 		return e.creditReferee(ctx, c, program, rec.Customer, name)
 	case byEvent:
 		return nil
-	case rec.IsPast(): // it was rewarded then, or never
+	case rec.IsPast(): // historical redemptions are not rewarded
 		return nil
 	case rec.Kind == shard.KindRedeem:
 		e.rewarding.Lock()
@@ -61,8 +59,8 @@ func (e *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *ca
 	return nil
 }
 
-// isFirstReferral reports whether an event is the first by which its customer was referred to the
-// program, under whatever id: each has one referrer.
+// isFirstReferral reports whether rec is the customer's first referral in the program, across
+// merged IDs.
 func (e *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record) (bool, error) {
 	for _, person := range e.core.ShardOf(rec.Customer.Slot).State.Persons(rec.Customer) {
 		page, err := e.offers.Views.List(views.ListQuery{Kind: views.Referred, Project: campaign.Project, Campaign: campaign.Ordinal, Customer: person, Limit: 1})
@@ -82,7 +80,8 @@ func (e *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record)
 	return true, nil
 }
 
-// rewardRedemption rewards both sides of a redemption, unless it or its order is over by now.
+// rewardRedemption rewards both parties, unless the order or the redemption on it has been
+// reversed.
 func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
 	o, err := e.readEarning(ctx, c, g, rec)
 	if err != nil || o != nil && !o.stands() {
@@ -110,7 +109,7 @@ func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *
 		return nil
 	}
 	if by := o.earnedBy(rule); by != nil && (by.newest.Stands > 0 || by.hasSettled(rec.ID)) {
-		return nil // else it went back, and the order was placed again
+		return nil // already credited for this placement
 	}
 	card, err := e.cardOfReferee(ctx, c, reward, rec.Customer)
 	if err != nil {
@@ -124,12 +123,12 @@ func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *
 	return e.changeEarned(ctx, c, o, &earnedBy{card: *card, until: ends}, entry.Stands, entry)
 }
 
-// stands reports whether there is something left of an order.
+// stands reports whether the order is neither canceled nor fully returned.
 func (o *earningOrder) stands() bool {
 	return o.counts && !o.emptied && (o.amount == 0 || o.returned < o.amount)
 }
 
-// rewardReferrer gives a code to who has the referral code.
+// rewardReferrer assigns a reward code to the referral code's holder.
 func (e *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wire.ReferralProgram, code shard.CodePlace, name string) error {
 	if program.ReferrerReward == nil {
 		return nil
@@ -147,8 +146,7 @@ func (e *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wir
 	return e.repayFromReward(ctx, c, program.ReferrerReward.Campaign, name)
 }
 
-// creditReferee puts the reward of who was invited on a card, where there is no order that it could
-// go back with.
+// creditReferee credits the referee for a referral without an order.
 func (e *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire.ReferralProgram, who coupon.ID, name string) error {
 	reward := program.RefereeReward
 	if reward == nil {
@@ -162,7 +160,7 @@ func (e *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire
 	return err
 }
 
-// cardOfReferee is the card that a customer has in the campaign of the rewards, or gets now.
+// cardOfReferee returns the customer's card in the reward campaign, assigning one if needed.
 func (e *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, who coupon.ID) (*shard.CodeView, error) {
 	v := e.core.Catalog.View()
 	p := offers.ProjectOf(c, v)
@@ -194,7 +192,7 @@ func (e *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.
 	return &l.View, nil
 }
 
-// takeRewardsBack ends what a redemption gave that was rolled back.
+// takeRewardsBack revokes the rewards of a rolled back redemption.
 func (e *Loyalty) takeRewardsBack(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
 	if program.ReferrerReward != nil {
 		if err := e.switchRewardOf(ctx, c, program, rec.Ref, false); err != nil {
@@ -226,7 +224,7 @@ func (e *Loyalty) takeRewardsBack(ctx context.Context, c *core.Call, campaign *c
 	return e.changeEarned(ctx, c, o, by, -min(by.newest.Stands, by.sum), &ended)
 }
 
-// debitReferee takes back what creditReferee gave.
+// debitReferee reverses creditReferee.
 func (e *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, rec *shard.Record) error {
 	red, err := e.record(rec.Ref)
 	if err != nil {
@@ -235,8 +233,8 @@ func (e *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.R
 	return e.settleCharge(ctx, c, func() (*charge, error) { return e.chargeForFriendCredit(ctx, reward, red) })
 }
 
-// settleReferrers switches the rewards of referrers off when nothing is left of an order, and on
-// again when the shop says that it is paid after all.
+// settleReferrers disables referrer rewards when an order is fully reversed, and enables them if it
+// is paid again.
 func (e *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningOrder, paid bool) error {
 	stands := o.stands()
 	if stands && !paid {
@@ -252,7 +250,8 @@ func (e *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningO
 	})
 }
 
-// switchRewardOf switches what a referrer got for a redemption. It came with the one by which the code came to the order.
+// switchRewardOf enables or disables a referrer's reward, which is keyed by the order's original
+// redemption of the code.
 func (e *Loyalty) switchRewardOf(ctx context.Context, c *core.Call, program *wire.ReferralProgram, id coupon.ID, on bool) error {
 	red, err := e.record(id)
 	if err == nil {
@@ -268,9 +267,9 @@ func (e *Loyalty) switchRewardOf(ctx context.Context, c *core.Call, program *wir
 	return e.settleReferrerDebt(ctx, c, campaign, red, !on)
 }
 
-// switchReward switches what a referrer got for a redemption, if there is something.
+// switchReward enables or disables the reward published for a redemption, if any.
 func (e *Loyalty) switchReward(ctx context.Context, c *core.Call, campaign, redemption string, on bool) error {
-	for _, g := range e.core.Shards { // each has names of its own
+	for _, g := range e.core.Shards { // source IDs are per shard
 		n := handout.Publishing{E: e.handout, C: c, P: offers.ProjectOf(c, e.core.Catalog.View()), Group: g}
 		id, ok := g.State.PublicationNamed(n.Source(campaign, redemption))
 		if !ok {

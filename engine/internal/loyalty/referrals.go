@@ -13,28 +13,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Rewards of referral programs follow the redemptions of their codes, or the events by which their
-// referrals succeed: this worker reads the lists of both, and referral_reward.go rewards one
-// of them. To do that twice changes nothing. How far the worker has come in a campaign is a document
-// of the campaign.
+// The referral worker reads each program's redemptions and conversion events from the views and
+// settles them idempotently. Its checkpoint is a campaign document.
 
 var referralKind = core.DocumentKind{Kind: catalog.DocumentReferral, Name: "referral", Op: core.OpReferral, Invalid: wire.KeyInvalidPayload}
 
-// referralContent is what the document of a campaign says.
 type referralContent struct {
 	After []byte `json:"after"` // views.Position of the last redemption or rollback that was settled
 }
 
 const (
-	// referralsEvery is how often redemptions are looked at.
 	referralsEvery = time.Second
-	// referralsAtOnce is how many are settled before that is noted.
+	// referralsAtOnce is the number of records per checkpoint.
 	referralsAtOnce = 100
-	// referralChannel is that of a reward's publication.
 	referralChannel = "REFERRAL"
 )
 
-// runReferrals runs until ctx ends.
 func (e *Loyalty) runReferrals(ctx context.Context) {
 	t := time.NewTicker(referralsEvery)
 	defer t.Stop()
@@ -57,26 +51,26 @@ func (e *Loyalty) runReferrals(ctx context.Context) {
 	}
 }
 
-// referralPrograms lists the campaigns that reward somebody.
+// referralPrograms returns the campaigns with referral rewards.
 func referralPrograms(v catalog.View) (all []*catalog.Campaign) {
 	for _, p := range v.Projects() {
 		v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: p.Ordinal, Match: func(c *catalog.Campaign) bool {
 			if program := offers.ReferralShown(c); program != nil && (program.ReferrerReward != nil || program.RefereeReward != nil) {
 				all = append(all, c)
 			}
-			return false // the page would be cut
+			return false // bypass the page limit
 		}})
 	}
 	return all
 }
 
-// settleReferrals rewards the referrals of a campaign since the last time, and takes back the
-// rewards of those that were rolled back. An error is temporary.
+// settleReferrals settles a campaign's referrals and rollbacks since its checkpoint. Errors are
+// retryable.
 func (e *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campaign) error {
 	e.referrals.Lock()
 	defer e.referrals.Unlock()
 	c := core.OwnCall(campaign.Project)
-	if err := e.followOrders(ctx, &c); err != nil { // rewards go back with cancelled orders, too
+	if err := e.followOrders(ctx, &c); err != nil { // cancellations also revoke rewards
 		return err
 	}
 	for {
@@ -101,7 +95,7 @@ func (e *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campaig
 				return offers.HistoryError(&c, err)
 			}
 			if len(e.core.Shards) > 1 && rec.Stamp >= page.AsOf {
-				break // another shard may still tell of something earlier
+				break // another shard may have earlier records
 			}
 			settled++
 			if err := e.settleReferral(ctx, &c, campaign, g, &rec); err != nil && !offers.IsForGood(err) {

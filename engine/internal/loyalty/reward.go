@@ -11,8 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Rewards are what members of loyalty programs get for points. What one costs in a program says its
-// assignment, a document of both.
+// Members buy rewards with points. An assignment sets a reward's price in a program.
 
 var (
 	rewardKind = core.DocumentKind{Kind: catalog.DocumentReward, Name: "reward", Op: core.OpReward, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
@@ -35,12 +34,12 @@ func (e *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.Rewar
 	return e.offers.RenderReward(e.core.Catalog.View(), d), nil
 }
 
-// UpdateReward changes the fields that the request has.
+// UpdateReward updates the fields set in req.
 func (e *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
 	if err := e.mayPayWithPoints(ctx, &c, req); err != nil {
 		return nil, err
 	}
-	plain := *req // of which copy the request was made is no part of what it asks for
+	plain := *req // exclude the base version from the idempotency check
 	plain.Copied = wire.Copied{}
 	var saved *offers.Edit
 	d, err := e.core.EditDocument(ctx, &c, rewardKind, id, &plain, func(old *catalog.Document) (string, json.RawMessage, error) {
@@ -64,7 +63,7 @@ func (e *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req 
 	return e.offers.RenderReward(e.core.Catalog.View(), d), nil
 }
 
-// rewardBody writes what a request says over a reward, and checks it.
+// rewardBody applies req to a reward, then validates and encodes it.
 func (e *Loyalty) rewardBody(c *core.Call, r *offers.RewardContent, req *wire.RewardPut) (json.RawMessage, error) {
 	if req.Name != "" {
 		r.Name = req.Name
@@ -91,7 +90,7 @@ func (e *Loyalty) rewardBody(c *core.Call, r *offers.RewardContent, req *wire.Re
 	return text, offers.OrNil(c, err)
 }
 
-// placeReward finds what the member gets.
+// placeReward sets a reward's campaign, product or exchange rate.
 func (e *Loyalty) placeReward(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) error {
 	v := e.core.Catalog.View()
 	r.Campaign, r.Product, r.SKU, r.Coin = "", "", "", nil
@@ -140,12 +139,12 @@ func (e *Loyalty) Rewards(ctx context.Context, c core.Call, p offers.Page) (*wir
 	return offers.ListDocuments(ctx, e.offers, &c, rewardKind, p, wire.ListData, nil, func(v catalog.View, d *catalog.Document) wire.Reward { return *e.offers.RenderReward(v, d) })
 }
 
-// DeleteReward deletes a reward with its assignments. What members got stays theirs.
+// DeleteReward deletes a reward and its assignments. Issued rewards are unaffected.
 func (e *Loyalty) DeleteReward(ctx context.Context, c core.Call, id string) error {
 	return e.core.DeleteDocument(ctx, &c, rewardKind, id)
 }
 
-// AssignReward says what a reward costs in a program, for the first time.
+// AssignReward adds a reward to a program at a price.
 func (e *Loyalty) AssignReward(ctx context.Context, c core.Call, program, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
 	of, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
@@ -159,7 +158,7 @@ func (e *Loyalty) AssignReward(ctx context.Context, c core.Call, program, reward
 	if err != nil {
 		return nil, err
 	}
-	if err := e.followOrders(ctx, &c); err != nil { // the worker gives what a crash left out
+	if err := e.followOrders(ctx, &c); err != nil { // the worker issues rewards missed in a crash
 		return nil, err
 	}
 	said := struct {
@@ -188,7 +187,7 @@ func (e *Loyalty) priceOf(c *core.Call, reward *catalog.Document, req *wire.Rewa
 	return text, offers.OrNil(c, err)
 }
 
-// UpdateAssignment changes what a reward costs. within is the program or the reward, or "".
+// UpdateAssignment changes a reward's price. within identifies the program or the reward.
 func (e *Loyalty) UpdateAssignment(ctx context.Context, c core.Call, within, id string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
 	if _, err := e.findAssignment(ctx, &c, within, id, core.RoleUser); err != nil {
 		return nil, err
@@ -220,7 +219,7 @@ func (e *Loyalty) isWithin(v catalog.View, d *catalog.Document, within string) b
 	return reward != nil && reward.ID == within
 }
 
-// Assignment reads what a reward costs in a program.
+// Assignment returns a reward assignment.
 func (e *Loyalty) Assignment(ctx context.Context, c core.Call, within, id string) (*wire.RewardAssignment, error) {
 	d, err := e.findAssignment(ctx, &c, within, id, core.RoleViewer)
 	if err != nil {
@@ -238,7 +237,7 @@ func (e *Loyalty) AssignedReward(ctx context.Context, c core.Call, program, id s
 	return e.Reward(ctx, c, e.core.Catalog.View().Document(d.Parent).ID)
 }
 
-// Assignments lists those of a program or a reward.
+// Assignments lists the assignments of a program or reward.
 func (e *Loyalty) Assignments(ctx context.Context, c core.Call, within string, p offers.Page) (*wire.List[wire.RewardAssignment], error) {
 	v := e.core.Catalog.View()
 	return offers.ListDocuments(ctx, e.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return e.isWithin(v, d, within) },
@@ -267,8 +266,7 @@ func (e *Loyalty) renderAssignment(v catalog.View, d *catalog.Document) *wire.Re
 	return out
 }
 
-// MemberRewards lists what a member can have for points; affordable leaves out what costs more than
-// the member can spend.
+// MemberRewards lists the rewards available to a member, optionally only the affordable ones.
 func (e *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string, affordable bool, p offers.Page) (*wire.List[wire.MemberReward], error) {
 	l, err := e.offers.FindMember(ctx, &c, "", member)
 	if err != nil {

@@ -9,20 +9,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Rewards that let points pay. What a redemption does with one says offers/points_pay.go.
+// Coin rewards let members pay with points. Package offers redeems them.
 
-// coinSince is the version of the log whose nodes know points that pay.
+// coinSince is the first log version that supports paying with points.
 const coinSince = 3
 
-// ratioMax bounds both sides of what points are worth, so that no product of them wraps.
+// ratioMax bounds both terms of the exchange rate to prevent overflow.
 const ratioMax = 1_000_000_000
 
-// paysWithPoints: SDKs send {} for what nobody has set.
+// paysWithPoints treats {} as unset, as SDKs send it.
 func paysWithPoints(q *wire.RewardParameters) bool {
 	return q != nil && q.Coin != nil && *q.Coin != wire.RewardCoin{}
 }
 
-// mayPayWithPoints waits for the nodes that would roll such a redemption back in another way.
+// mayPayWithPoints requires coinSince, since older nodes would roll such redemptions back
+// differently.
 func (e *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
 	if !paysWithPoints(req.Parameters) {
 		return nil

@@ -13,10 +13,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// rewardChannel is that of a reward's publication.
 const rewardChannel = "REWARD"
 
-// RedeemReward spends points of a member for a reward, and gives it.
+// RedeemReward spends a member's points and issues the reward.
 func (e *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, member string, req *wire.RedeemRequest) (*wire.Redemption, error) {
 	l, err := e.offers.FindMember(ctx, &c, program, member)
 	if err != nil {
@@ -42,7 +41,7 @@ func (e *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, member
 	switch err := e.giveReward(ctx, g, &rec); {
 	case givesNone(err):
 		var why *wire.Error
-		_ = errors.As(err, &why) // that is what givesNone has found
+		_ = errors.As(err, &why)
 		return nil, core.Fail(&c, why.Key, strings.TrimSpace("The reward could not be issued, so the points were refunded. "+why.Details))
 	case err != nil:
 		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The points were deducted and the reward will be issued later: "+err.Error())
@@ -51,7 +50,7 @@ func (e *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, member
 	return one, nil
 }
 
-// settleReward gives what a redemption of points paid for, or takes it back after a rollback.
+// settleReward issues the reward bought by a redemption, or revokes it after a rollback.
 func (e *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *shard.Record) error {
 	if rec.Flags&shard.RecordIsGift == 0 || rec.Currency != coupon.Points.Numeric() {
 		return nil
@@ -80,13 +79,13 @@ func (e *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *sha
 	return nil
 }
 
-// givesNone reports that there is no code for a reward. Points do not wait for a campaign that is
-// disabled: those of all other orders would wait behind them.
+// givesNone reports whether no code can be issued. That includes a disabled campaign, since
+// retrying would block all other orders.
 func givesNone(err error) bool {
 	return offers.IsForGood(err) || core.IsKey(err, wire.KeyVoucherDisabled)
 }
 
-// giveReward publishes the code that a redemption paid for. If there is none, the points go back.
+// giveReward publishes the purchased code, or refunds the points if none is available.
 func (e *Loyalty) giveReward(ctx context.Context, g *core.ShardGroup, red *shard.Record) error {
 	campaign := e.offers.RewardCampaign(e.core.Catalog.View(), red)
 	if campaign == "" {
@@ -100,7 +99,7 @@ func (e *Loyalty) giveReward(ctx context.Context, g *core.ShardGroup, red *shard
 	}
 	var back shard.Record
 	if ok, err := offers.NewestRollback(g, red, &back); err != nil || ok && back.Flags&shard.RecordEnd != 0 {
-		return err // the points went back before
+		return err // already refunded
 	}
 	c := core.OwnCall(red.Project)
 	_, err := e.handout.PublishTo(ctx, &handout.Publishing{C: &c, Paid: true, Req: &wire.PublicationCreate{Customer: &wire.Customer{ID: e.offers.CustomerID(holder)},

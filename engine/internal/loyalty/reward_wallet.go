@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// WalletProgram lists the rewards that have a price and can be had now, as the member with a card sees them on her page.
+// WalletProgram returns a member's tier and currently available rewards for the customer portal.
 func (e *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error) {
 	has, err := e.offers.PointsTogether(ctx, c, card)
 	if err != nil {

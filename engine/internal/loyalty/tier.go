@@ -14,18 +14,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Tiers are documents of their program. Who is in one says offers/loyalty_tier.go, since the price of a reward depends on it.
+// Tiers are documents of their program. Package offers determines membership, since reward prices
+// depend on it.
 
 var tierKind = core.DocumentKind{Kind: catalog.DocumentLoyaltyTier, Name: "loyalty tier", Op: core.OpLoyaltyTier, Invalid: wire.KeyInvalidPayload, Fence: catalog.CampaignFence}
 
 const (
-	// tiersMax bounds the tiers of a program: each is looked at whenever a member earns or spends.
+	// tiersMax is per program. All tiers are checked whenever a member earns or spends.
 	tiersMax = 20
-	// multiplierMax is a thousand times, in hundredths.
+	// multiplierMax is 1000×, in hundredths.
 	multiplierMax = 1000 * 100
 )
 
-// CreateLoyaltyTiers adds tiers to a program. Members are in them at once.
+// CreateLoyaltyTiers adds tiers to a program, effective immediately.
 func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
 	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
@@ -53,7 +54,7 @@ func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program s
 			return nil, core.AsWire(&c, err)
 		}
 		put := &catalog.PutDocument{Project: found.Project, Kind: tierKind.Kind, Key: found.ID + "/" + content.Name, Campaign: found.Ordinal, Body: body}
-		if clash != nil && i == 0 { // unless it is a retry, which clashes with what it has made itself
+		if clash != nil && i == 0 { // unless this is a retry, which conflicts with its own tiers
 			if _, err := e.core.InsteadOf(ctx, clash, &one, tierKind.Op, said, put); err != nil {
 				return nil, err
 			}
@@ -67,7 +68,7 @@ func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program s
 	return out, nil
 }
 
-// tierContent checks a tier for itself; at is its path.
+// tierContent validates one tier in isolation. at is its field path.
 func (e *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string, req *wire.LoyaltyTierCreate) (t *offers.LoyaltyTierContent, err error) {
 	t = &offers.LoyaltyTierContent{Name: req.Name, Points: req.Points, Metadata: req.Metadata}
 	switch from, said := req.Points.From.Get(); {
@@ -94,7 +95,8 @@ func (e *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string
 	return t, core.CheckBytes(c, wire.KeyInvalidPayload, at+"metadata", len(req.Metadata), coupon.MetadataBytesMax)
 }
 
-// hasPrice says why an id is not that of a reward of the program, nor of its assignment; "" where it is.
+// hasPrice returns "" if id is a fixed-price reward or assignment of the program, otherwise the
+// reason.
 func (e *Loyalty) hasPrice(v catalog.View, program *catalog.Campaign, id string) string {
 	d, ok := v.DocumentByRef(program.Project, catalog.DocumentAssignment, offers.AssignmentKey(id, program.ID))
 	if !ok {
@@ -110,7 +112,7 @@ func (e *Loyalty) hasPrice(v catalog.View, program *catalog.Campaign, id string)
 	return ""
 }
 
-// readMappings reads what a tier changes, by ids. refuses says what is wrong with an id.
+// readMappings parses a tier's overrides. The callback returns the reason an ID is invalid, or "".
 func readMappings(c *core.Call, field string, said wire.Raw, refuses func(id string) string) (map[string]wire.TierMapping, error) {
 	var members map[string]json.RawMessage
 	if len(said) > 0 && json.Unmarshal(said, &members) != nil {
@@ -137,7 +139,7 @@ func readMappings(c *core.Call, field string, said wire.Raw, refuses func(id str
 	return out, nil
 }
 
-// tiersClash refuses new tiers that have the name or some points of another one.
+// tiersClash rejects excess tiers, duplicate names and overlapping ranges.
 func (e *Loyalty) tiersClash(c *core.Call, program *catalog.Campaign, fresh []*offers.LoyaltyTierContent) error {
 	var all []*offers.LoyaltyTierContent
 	for _, t := range e.offers.TiersOf(e.core.Catalog.View(), program.Ordinal) {
@@ -192,7 +194,7 @@ func (e *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string,
 	return offers.ListDocuments(ctx, e.offers, &c, tierKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal }, e.renderTier)
 }
 
-// DeleteLoyaltyTier takes a tier out of its program. What its members have earned stays.
+// DeleteLoyaltyTier deletes a tier. Points already earned are unaffected.
 func (e *Loyalty) DeleteLoyaltyTier(ctx context.Context, c core.Call, program, id string) error {
 	if _, err := e.findTier(ctx, &c, program, id, core.RoleUser); err != nil {
 		return err

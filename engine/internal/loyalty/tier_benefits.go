@@ -10,7 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// tierOf is the tier of a card now, or before a cause, with all that was acknowledged. No card is in none.
+// tierOf returns a card's tier now, or just before cause, reflecting all acknowledged writes. A nil
+// card has none.
 func (e *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.LoyaltyTier, error) {
 	ladder, err := e.ladderOf(ctx, c, card, cause)
 	return ladder.After(0), err
@@ -27,7 +28,7 @@ func (e *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeVi
 	return e.offers.LadderOf(c, v, card, cause)
 }
 
-// inTier is what a card gets where a rule gives so many points for a cause.
+// inTier applies the card's tier to a rule's points.
 func (e *Loyalty) inTier(ctx context.Context, c *core.Call, card *shard.CodeView, rule *catalog.Document, cause *shard.Record, points int64) (int64, error) {
 	if points == 0 {
 		return 0, nil
@@ -53,8 +54,8 @@ func (e *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) (
 	return out, nil
 }
 
-// TierEarningRules lists the earning rules of a program as they are for the members of a tier. A rule whose
-// proportional points are multiplied keeps its rate: the tier multiplies what that comes to.
+// TierEarningRules lists a program's earning rules as they apply in a tier. Proportional rules keep
+// their rate, since the multiplier applies to the result.
 func (e *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.EarningRule], error) {
 	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
@@ -73,7 +74,7 @@ func (e *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id
 		})
 }
 
-// TierRewards lists the rewards of a program with what they cost the members of a tier.
+// TierRewards lists a program's rewards at a tier's prices.
 func (e *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.MemberReward], error) {
 	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {

@@ -4,7 +4,7 @@ import (
 	"context"
 )
 
-// Lead is the work of the node that leads.
+// Lead returns the leader's background tasks.
 func (e *Loyalty) Lead() []func(context.Context) {
 	return []func(context.Context){e.runReferrals, e.runEarnings, e.runEndedPoints}
 }

@@ -10,29 +10,24 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// The archiver moves what is old of the journals out of memory. A segment of the history
-// is written and synced first, on every node (history.go); then Archive commands let the
-// same records go, step by step, so that no other command waits for long. A stop between the
-// two is nothing: the next start finds a history that is ahead, and goes on.
+// The archiver moves old journal records out of memory. Every node first syncs a history segment
+// (history.go). Archive commands then drop the records in small steps, to avoid delaying other
+// commands. After a crash in between, archiving resumes from the history.
 const (
-	// archiveLookEvery is how often the journals are looked at.
 	archiveLookEvery = 10 * time.Second
-	// archiveRecordsMin is how many records a segment should have, so that there are few
-	// and what each costs for ever, 16 KiB and a page here and there, is
-	// below a byte a record.
+	// archiveRecordsMin keeps a segment's fixed overhead, about 16 KiB, below one byte per record.
 	archiveRecordsMin = 1 << 16
 	// archivePart is the part of the records in memory that must be old besides. A day is
 	// in memory unless that is short, so this is how many segments a day usually has at most.
 	archivePart = 64
-	// archivePressedPart is the same when memory is short: fewer records are enough then,
-	// but as many of those in memory that the next segment is hours away.
+	// archivePressedPart is the fraction that suffices under memory pressure, without a minimum
+	// count. It keeps segments hours apart.
 	archivePressedPart = 8
-	// archiveShare of the memory budget is what the journals may take before memory
-	// counts as short: one part in 4.
+	// archiveShare defines memory pressure: the journal exceeds 1/4 of the budget.
 	archiveShare = 4
 )
 
-// RunArchiver runs until ctx ends.
+// RunArchiver archives periodically until ctx is done.
 func (e *Node) RunArchiver(ctx context.Context) {
 	t := time.NewTicker(archiveLookEvery)
 	defer t.Stop()
@@ -53,7 +48,7 @@ func (e *Node) RunArchiver(ctx context.Context) {
 	}
 }
 
-// ArchiveDue archives where it is worth it. What fails is tried again.
+// ArchiveDue archives the shards that are due. Failures are retried by the next call.
 func (e *Node) ArchiveDue(ctx context.Context) {
 	if e.KeepsJournal(time.Now()) {
 		return
@@ -75,8 +70,8 @@ func (e *Node) noteArchiveFailure(what string, g *core.ShardGroup, err error) {
 	}
 }
 
-// dueToArchive reports that enough records are old enough. Below the disk's watermark
-// nothing is written, and what was written is still archived.
+// dueToArchive reports whether enough records are archivable. On a low disk, only records already
+// in the history count.
 func (e *Node) dueToArchive(g *core.ShardGroup) bool {
 	archived, _ := g.State.Archived()
 	if e.Disk.Low.Load() {
@@ -87,7 +82,6 @@ func (e *Node) dueToArchive(g *core.ShardGroup) bool {
 	return enoughToArchive(old, inMemory, e.shortOfMemory(g)) || g.History.Durable() > archived
 }
 
-// shortOfMemory reports that the journal should be smaller.
 func (e *Node) shortOfMemory(g *core.ShardGroup) bool {
 	_, bytes := g.State.Archivable(e.Clock.UnixMilli())
 	m := g.State.Memory()
@@ -119,7 +113,7 @@ func (e *Node) ArchiveOld(ctx context.Context, g *core.ShardGroup) error {
 		}
 		written := e.writtenByAll(ctx, g, min(upTo, g.History.Durable()))
 		if written <= archived {
-			return nil // the next look finds that they have
+			return nil // wait for the other nodes
 		}
 		if err := e.archiveSteps(ctx, g, written); err != nil {
 			return err
@@ -129,10 +123,10 @@ func (e *Node) ArchiveOld(ctx context.Context, g *core.ShardGroup) error {
 	}
 }
 
-// errNotYet: the machine's time is behind the clock that found the records old.
+// errNotYet means that replicated time lags the clock that selected the records.
 var errNotYet = errors.New("the records are not old enough yet")
 
-// archiveSteps lets go what the history has.
+// archiveSteps drops records up to upTo, which the history must contain.
 func (e *Node) archiveSteps(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
 	for {
 		archived, _ := g.State.Archived()

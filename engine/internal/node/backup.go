@@ -17,32 +17,30 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// BackupInfo says what a backup holds, or what a data directory was restored to.
+// BackupInfo describes a backup or restore point.
 type BackupInfo struct {
 	Dir string `json:"dir"`
-	// Cluster is the id of the one that was backed up, and Of by what a person knows it: its projects, machine and data
-	// directory. Both are empty where an older version has written the backup.
+	// Cluster is the source cluster's ID, and Of describes its projects, host and data directory.
+	// Both are empty in backups from older versions.
 	Cluster string `json:"cluster_id,omitempty"`
 	Of      string `json:"of,omitempty"`
-	// At is the instant that every group stands at: what was acknowledged before
-	// is in it, what was asked for later is not.
+	// At is the restore point. It includes writes acknowledged earlier and excludes those requested
+	// later.
 	At wire.Time `json:"at"`
-	// Until is how far the backup goes on from there: another restore can have that, too. 0: no further.
+	// Until is the latest restorable time after At, or 0 if there is none.
 	Until wire.Time `json:"until,omitempty"`
-	// Beyond is how far pieces of the backup go that cannot be restored, since others are missing or damaged.
-	// 0: there are none.
+	// Beyond is the time of the newest data made unrestorable by missing or corrupt files, or 0.
 	Beyond wire.Time     `json:"beyond,omitempty"`
 	Bytes  int64         `json:"bytes"`
 	Groups []BackupGroup `json:"groups"`
-	// Spool has the files that the jobs which were under way go on with.
+	// Spool lists the input files of unfinished jobs.
 	Spool []jobs.SpoolFile `json:"spool,omitempty"`
-	// History says how far each shard's journal was archived: what the snapshots do not hold.
+	// History describes each shard's archived records, which snapshots omit.
 	History []BackupHistory `json:"history,omitempty"`
-	// Erasures is the length of the list of customers who were ever forgotten: the
-	// backup's, or the restored directory's.
+	// Erasures is the number of customers on the erasure list.
 	Erasures int `json:"erasures,omitempty"`
-	// Joined is how many logs of the backup a restore has made one; 0 for none. NotJoined says why it has kept several, though
-	// it was not asked to.
+	// Joined is the number of logs that a restore merged into one, or 0. NotJoined explains why
+	// merging was not possible.
 	Joined    int    `json:"joined_logs,omitempty"`
 	NotJoined string `json:"not_joined,omitempty"`
 }
@@ -55,29 +53,25 @@ type BackupGroup struct {
 }
 
 const (
-	// ReplicaDir holds what raftstore keeps, in a data directory and in a backup.
+	// ReplicaDir holds raftstore's files in a data directory or backup.
 	ReplicaDir = "replica"
 	// SpoolDir holds the input of jobs, in a data directory and in a backup.
 	SpoolDir = "spool"
-	// manifestFile is written last: a directory without it is no backup.
+	// manifestFile is written last and marks a backup as complete.
 	manifestFile = "backup.json"
-	// recoveryFile stands in a restored data directory until an operator has said
-	// that it may serve (P2).
+	// recoveryFile marks a restored directory until an operator leaves recovery mode (P2).
 	recoveryFile = "recovery.json"
-	// restoredFile is what recoveryFile is called once that was said: a list can still be compared with the directory.
+	// restoredFile replaces recoveryFile after recovery, so that reconciliation remains possible.
 	restoredFile = "restored.json"
 
-	// restoreSpare is what a restored directory needs beside the backup's bytes, to be
-	// opened.
+	// restoreSpare is the extra space needed to open a restored directory.
 	restoreSpare = 32 << 20
 )
 
-// Backup writes a copy of everything into dir, a directory of this machine that
-// must not exist, or s3://BUCKET/PREFIX, while requests go on. Of a node that is alone
-// the snapshots of all groups are of one instant: changes wait for it at the gate, for as
-// long as the snapshots take to be written; reads and refusals do not wait. The cluster's
-// secret is part of a backup; keep it as safe as the data. An error is a *wire.Error of the
-// family not done.
+// Backup writes a full online backup to dir: a local directory that must not exist, or
+// s3://BUCKET/PREFIX. A standalone node pauses writes while taking snapshots, so that all groups
+// are consistent; reads and declines continue. The backup contains the cluster secret. An error is
+// a *wire.Error with the outcome not done.
 func (e *Node) Backup(ctx context.Context, dir string) (BackupInfo, error) {
 	began := time.Now()
 	write := e.backup
@@ -177,7 +171,7 @@ func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info Backu
 		return info, err
 	}
 	defer func() {
-		if err != nil { // the next try needs it as it was
+		if err != nil { // clean up for a retry
 			err = errors.Join(err, undo())
 		}
 	}()
@@ -185,11 +179,11 @@ func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info Backu
 	if err := cfg.askForRoom(info.Bytes); err != nil {
 		return info, err
 	}
-	// The marker comes first: a directory that is half restored must not serve.
+	// Write the marker first, so that a partial restore cannot serve.
 	if err := writeJSON(fsys, dir, recoveryFile, &info); err != nil {
 		return info, err
 	}
-	// A copy: Pebble's file system in memory may spoil what it was given to write.
+	// Pebble's in-memory FS may modify the buffer it writes, so it must get a copy.
 	if err := durable.WritePrivateFile(fsys, fsys.PathJoin(dir, SecretFile), secret); err != nil {
 		return info, err
 	}
@@ -259,13 +253,13 @@ func (e *Node) wasRestored() error {
 	return err
 }
 
-// EndRecovery takes the marker away, once nothing can give out an id that was lost.
+// EndRecovery clears the recovery marker. Call it only once lost IDs can no longer be reissued.
 func (e *Node) EndRecovery() error {
 	if e.Recovery == nil {
 		return nil
 	}
 	if e.Settings.Reconcile {
-		e.Recovery = nil // of this process; the next finds the marker
+		e.Recovery = nil // for this process only; the marker stays
 		return nil
 	}
 	e.Log.Info("left recovery mode", "restored_to", e.Recovery.restoredTo())

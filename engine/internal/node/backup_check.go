@@ -10,20 +10,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A backup that nobody has read may be none. So the server reads once a day what a restore of the newest moment
-// would: the newest snapshots, the log since, and the files that it has not read within a month.
+// The server verifies its backup daily by reading what a restore of the latest point would: the
+// newest snapshots, the log since, and any files not verified within a month.
 
 const (
 	backupCheckEvery = 24 * time.Hour
-	// backupCheckAgain follows a check that has found something, and the new snapshots that mend it.
+	// backupCheckAgain is the interval after a failed verification.
 	backupCheckAgain = time.Hour
-	// backupCheckLook is how often it is asked whether a check is due.
-	backupCheckLook = 10 * time.Second
-	// troubleBytesMax bounds what is kept of an error.
+	backupCheckLook  = 10 * time.Second
+	// troubleBytesMax limits the stored error text.
 	troubleBytesMax = 500
 )
 
-// CheckBackups checks the backup that this node keeps, until ctx ends.
+// CheckBackups periodically verifies the continuous backup until ctx is done.
 func (e *Node) CheckBackups(ctx context.Context) {
 	for {
 		select {
@@ -40,11 +39,11 @@ func (e *Node) CheckBackups(ctx context.Context) {
 func (e *Node) CheckBackup(ctx context.Context) {
 	store := e.Kept.Store
 	if w, ok := store.(*objects.Watched); ok {
-		store = w.Store // reading takes its time, which is no silence of the place
+		store = w.Store // long reads must not count as an unresponsive destination
 	}
 	found, err := e.readBackup(ctx, store)
 	if ctx.Err() != nil || !e.Kept.isSound() {
-		return // the place went away meanwhile, and is read when it is back
+		return // verify again once the destination is back
 	}
 	until, trouble, gap := wire.Time(0), "", e.Kept.gap()
 	if err == nil {
@@ -76,7 +75,7 @@ func (e *Node) readBackup(ctx context.Context, store objects.Store) (*backups.Re
 	return found, known.Write(ctx, store)
 }
 
-// gently leaves three quarters of the time to others.
+// gently limits reading to a 25% duty cycle.
 func gently(ctx context.Context) func(int) {
 	began, read := time.Now(), 0
 	return func(n int) {
@@ -91,7 +90,7 @@ func gently(ctx context.Context) func(int) {
 	}
 }
 
-// CheckDue reports whether the backup has to be read again. What is being mended is read afterwards.
+// CheckDue reports whether verification is due. It is false during a repair.
 func (k *BackupKeeper) CheckDue(now int64) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -104,7 +103,7 @@ func (k *BackupKeeper) CheckDue(now int64) bool {
 	return k.runs && k.sound && (k.again || now-int64(k.note.CheckedAt) >= every.Milliseconds())
 }
 
-// checked notes what a check has found; until is 0 where it is not known.
+// checked records a verification result. until is 0 if unknown.
 func (k *BackupKeeper) checked(until wire.Time, trouble, gap string, now int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -112,9 +111,9 @@ func (k *BackupKeeper) checked(until wire.Time, trouble, gap string, now int64) 
 		k.note.Checked = until
 	}
 	if trouble == "" && now-int64(k.note.From) >= backupCheckEvery.Milliseconds() {
-		k.note.forgetLost() // it was said for long enough
+		k.note.forgetLost() // reported for long enough
 	}
-	k.again = trouble != "" && k.note.Trouble == "" // once: what is broken again may need another disk
+	k.again = trouble != "" && k.note.Trouble == "" // only once; repeated damage may mean a bad disk
 	k.note.CheckedAt, k.note.Trouble, k.note.Gap, k.changed = wire.Time(now), trouble, gap, true
 }
 
@@ -130,14 +129,14 @@ func (k *BackupKeeper) gap() string {
 	return k.note.Gap
 }
 
-// mend lets the backup be mended by who writes it.
+// mend queues broken files for the writer to repair.
 func (k *BackupKeeper) mend(broken []backups.BrokenError) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.broken, k.sound = broken, false
 }
 
-// toMend returns what a check has found, once.
+// toMend returns and clears the queued repairs.
 func (k *BackupKeeper) toMend() []backups.BrokenError {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -146,7 +145,7 @@ func (k *BackupKeeper) toMend() []backups.BrokenError {
 	return broken
 }
 
-// owes takes back what could not be mended.
+// owes requeues repairs that failed.
 func (k *BackupKeeper) owes(broken []backups.BrokenError) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -155,7 +154,7 @@ func (k *BackupKeeper) owes(broken []backups.BrokenError) {
 	}
 }
 
-// needsMending reports whether a check has found broken pieces. The backup is opened anew then.
+// needsMending reports whether repairs are queued, which requires reopening the backup.
 func (k *BackupKeeper) needsMending() bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -13,8 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// What a backup that is kept all the time consists of.
-
 func (e *Node) keeperConfig(store objects.Store) (cfg backups.Config, err error) {
 	secret, err := durable.ReadFile(e.FS, e.FS.PathJoin(e.Settings.Dir, SecretFile))
 	if err != nil {
@@ -33,7 +31,7 @@ func (e *Node) keeperConfig(store objects.Store) (cfg backups.Config, err error)
 	return cfg, nil
 }
 
-// knownAs is by what a person tells this server from others who finds its backup.
+// knownAs returns a human-readable description of this server for its backups.
 func (e *Node) knownAs() string {
 	var names []string
 	for _, p := range e.Catalog.View().Projects() {
@@ -49,10 +47,9 @@ func (e *Node) knownAs() string {
 	return text + " from " + e.Settings.Dir
 }
 
-// projectsNamed is how many of them tell a shop from others.
 const projectsNamed = 5
 
-// backupFolders lists the histories, and the files of the jobs that are under way.
+// backupFolders lists history segments and the input files of unfinished jobs.
 func (e *Node) backupFolders() (all []backups.Folder, letGo func() error, err error) {
 	for _, g := range e.Shards {
 		dir := e.FS.PathJoin(e.Settings.Dir, HistoryDir, HistoryName(g))
@@ -76,7 +73,7 @@ func (e *Node) backupFolders() (all []backups.Folder, letGo func() error, err er
 	return append(all, f), held.Close, nil
 }
 
-// newErasures returns what gives the list of erasures when it has grown.
+// newErasures returns a function that yields the erasure list if it has grown, and nil otherwise.
 func (e *Node) newErasures() func() ([]byte, error) {
 	entries := 0
 	return func() ([]byte, error) {
@@ -107,7 +104,7 @@ func (l *erasureList) customers() int {
 	defer l.mu.Unlock()
 	list, _, err := ReadErasures(l.fs, l.fs.PathJoin(l.dir, erasuresFile), l.tag)
 	if err != nil {
-		return 0 // it was written as it is, and who restores it finds out
+		return 0 // copied as is; a restore reports the error
 	}
 	return countErasures(list)
 }

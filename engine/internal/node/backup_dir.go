@@ -10,11 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// lostAndFound is in the first folder of every disk of its own.
+// lostAndFound exists at the root of a newly formatted disk.
 const lostAndFound = "lost+found"
 
-// makeEmpty makes the directory that a restore fills. One that is there has to be empty: it may be where a new disk is
-// mounted. undo leaves it as it was.
+// makeEmpty creates the restore target or accepts an empty one, such as a mount point. undo
+// restores its previous state.
 func makeEmpty(fsys vfs.FS, dir string) (undo func() error, err error) {
 	isOurs := func(name string) bool { return name != lostAndFound }
 	names, err := fsys.List(dir)

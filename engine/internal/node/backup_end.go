@@ -11,15 +11,14 @@ import (
 )
 
 const (
-	// backupLastWait is how long a stop waits for the last changes to be sent.
+	// backupLastWait limits the final flush at shutdown.
 	backupLastWait = 5 * time.Second
-	// backupLastSilence is how long the place may answer nothing meanwhile.
+	// backupLastSilence aborts the flush sooner if the destination is unresponsive.
 	backupLastSilence = 2 * time.Second
 )
 
-// BringToEnd sends the last changes of a server that stops: who moves it to another machine by its
-// backup loses nothing. A place that does not answer holds up nobody. k is nil where the last round has
-// failed; it returns what has to be closed.
+// BringToEnd flushes the backup at shutdown, so that migrating a server through its backup loses
+// nothing. k is nil if the last round failed. The caller must close the returned Keeper, if any.
 func (e *Node) BringToEnd(k *backups.Keeper) *backups.Keeper {
 	if e.Running.Err() == nil || e.Host.Failed() {
 		return k // another node leads now
@@ -32,7 +31,7 @@ func (e *Node) BringToEnd(k *backups.Keeper) *backups.Keeper {
 		k, err = e.sendLast(ctx, nil)
 	}
 	if errors.Is(err, backups.ErrTaken) && !e.IsAlone() {
-		return k // another node goes on with it
+		return k // another node has taken over
 	}
 	until, begins := int64(0), true
 	if k != nil {
@@ -55,7 +54,7 @@ func (e *Node) BringToEnd(k *backups.Keeper) *backups.Keeper {
 	return k
 }
 
-// sendLast brings the place up to date, and looks whether it has everything.
+// sendLast flushes the backup and checks that it is complete.
 func (e *Node) sendLast(ctx context.Context, k *backups.Keeper) (*backups.Keeper, error) {
 	if k == nil {
 		err := e.whileItAnswers(ctx, func(ctx context.Context) (err error) {
@@ -72,7 +71,7 @@ func (e *Node) sendLast(ctx context.Context, k *backups.Keeper) (*backups.Keeper
 	return k, e.whileItAnswers(ctx, k.Flush)
 }
 
-// findWhatIsLeft finds out how far a place can be restored that has lost pieces.
+// findWhatIsLeft recomputes the latest restorable time after files were lost.
 func (e *Node) findWhatIsLeft(ctx context.Context) error {
 	until, err := e.untilOf(ctx, []string{e.Host.ClusterID()})
 	if err == nil {
@@ -81,7 +80,7 @@ func (e *Node) findWhatIsLeft(ctx context.Context) error {
 	return err
 }
 
-// untilOf is how far the place can restore one of these clusters; 0: not at all.
+// untilOf returns the latest restorable time of any of the clusters, or 0.
 func (e *Node) untilOf(ctx context.Context, clusters []string) (until wire.Time, err error) {
 	spans, err := backups.Spans(ctx, e.Kept.Store)
 	for _, s := range spans {
@@ -94,12 +93,12 @@ func (e *Node) untilOf(ctx context.Context, clusters []string) (until wire.Time,
 
 var errPlaceSlow = errors.New("the backup destination is not responding")
 
-// whileItAnswers ends f when the place has been silent for backupLastSilence.
+// whileItAnswers cancels f if the destination is unresponsive for backupLastSilence.
 func (e *Node) whileItAnswers(ctx context.Context, f func(context.Context) error) error {
 	return whileAnswers(ctx, e.Kept.silent, backupLastSilence, f)
 }
 
-// whileAnswers ends f when a place has been silent for longer than most.
+// whileAnswers cancels f once silent exceeds the limit.
 func whileAnswers(ctx context.Context, silent func() time.Duration, most time.Duration, f func(context.Context) error) error {
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)

@@ -15,9 +15,8 @@ var (
 	errBackupThere = errors.New("it already exists")
 )
 
-// backupError is the answer for a backup that did not come about. All are of the
-// family not done: a backup changes nothing of what is kept, and what it has left
-// in its directory is no backup without the manifest.
+// backupError maps a backup failure to an API error. The outcome is always not done: no data
+// changed, and a partial backup has no manifest.
 func (e *Node) backupError(dir string, err error) *wire.Error {
 	c := &core.Call{}
 	text := "backup into " + dir + ": " + err.Error()
@@ -42,5 +41,5 @@ func (e *Node) backupError(dir string, err error) *wire.Error {
 	return core.Fail(c, wire.KeyUnavailable, text)
 }
 
-// errNotRestored: the directory lacks nothing that a list could bring back.
+// errNotRestored means that there is nothing to reconcile.
 var errNotRestored = errors.New("it was not restored from a backup: send the redemptions to the server, which deduplicates them by key and order")

@@ -6,9 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/history"
 )
 
-// A backup has the histories as far as its snapshots need them: a snapshot holds what is
-// not archived, the history the rest. Segments never change, so they are copied after
-// the gate has opened; what is archived meanwhile is in the snapshot too.
+// A backup includes the history that its snapshots omit. Segments are immutable, so they are copied
+// after writes resume; records archived meanwhile are still in the snapshot.
 
 // BackupHistory is the history of a shard in a backup.
 type BackupHistory struct {
@@ -17,7 +16,7 @@ type BackupHistory struct {
 	Bytes  int64  `json:"bytes"`
 }
 
-// archivedNow notes how far each shard is archived. The gate is closed.
+// archivedNow returns each shard's archived position. The write gate must be closed.
 func (e *Node) archivedNow() []BackupHistory {
 	all := make([]BackupHistory, len(e.Shards))
 	for i, g := range e.Shards {

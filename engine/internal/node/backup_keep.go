@@ -15,51 +15,50 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// BackupConfig says where a copy of everything is kept all the time.
+// BackupConfig configures continuous backup.
 type BackupConfig struct {
 	// To is a directory, or s3://BUCKET/PREFIX; empty for none.
 	To string
-	// Keep is how long every moment can be restored; 0 means BackupKeepDefault.
+	// Keep is the retention for point-in-time restore; 0 means BackupKeepDefault.
 	Keep time.Duration
-	// Bucket says how a bucket is reached.
+	// Bucket configures S3 access.
 	Bucket Bucket
-	// Ended: To is empty on purpose. Otherwise a server that kept a backup before warns that it has none.
+	// Ended confirms that To is intentionally empty. Otherwise a server that had a continuous
+	// backup warns.
 	Ended bool
 }
 
-// Bucket says how a store that speaks the protocol of Amazon S3 is reached. What is empty comes
-// from the variables AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, AWS_REGION and AWS_DEFAULT_REGION. The keys
-// come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or from the file that AWS_PROFILE and
-// AWS_SHARED_CREDENTIALS_FILE name.
+// Bucket configures S3-compatible storage. Empty fields default to AWS_ENDPOINT_URL_S3,
+// AWS_ENDPOINT_URL, AWS_REGION and AWS_DEFAULT_REGION. Credentials come from AWS_ACCESS_KEY_ID and
+// AWS_SECRET_ACCESS_KEY, or from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE.
 type Bucket struct {
 	Endpoint  string
 	Region    string
-	PathStyle bool // the bucket is in the path of an address, and not in the name of its host
+	PathStyle bool // use path-style instead of virtual-hosted URLs
 }
 
 const (
-	// BackupKeepDefault is how long every moment can be restored.
+	// BackupKeepDefault is the default retention for point-in-time restore.
 	BackupKeepDefault = 7 * 24 * time.Hour
-	// backupEvery is how old the newest moment gets that can be restored, but for the way there.
+	// backupEvery bounds the backup's lag, excluding upload time.
 	backupEvery = 3 * time.Second
-	// backupBegins is the pause while the first snapshots are on their way: until they are there
-	// nothing can be restored.
+	// backupBegins applies until the first snapshots are uploaded, since nothing is restorable
+	// before then.
 	backupBegins = 200 * time.Millisecond
-	// keptNoteEvery is how often the catalog notes how far the backup goes.
+	// keptNoteEvery is how often backup progress is saved in the catalog.
 	keptNoteEvery = time.Minute
-	// backupListEvery is how often the server looks whether somebody has deleted pieces, and backupListBucketEvery the
-	// same for a bucket, where each list is paid for.
+	// backupListEvery is how often to check for deleted files. Buckets are checked less often
+	// because listings cost money.
 	backupListEvery       = time.Minute
 	backupListBucketEvery = 15 * time.Minute
-	// backupPauseMax is the longest pause after an error.
-	backupPauseMax = time.Minute
+	backupPauseMax        = time.Minute
 )
 
 func OpenPlace(fsys vfs.FS, address string, b Bucket) (objects.Store, error) {
 	return objects.Open(fsys, address, objects.Options(b))
 }
 
-// OpenBackup finds mistakes in the settings before anything is opened.
+// OpenBackup validates the backup settings and prepares the store, before any data is opened.
 func (e *Node) OpenBackup() (err error) {
 	to := e.Settings.Backup.To
 	if to == "" {
@@ -76,15 +75,15 @@ func (e *Node) OpenBackup() (err error) {
 	return nil
 }
 
-// backupKeeps is how long every moment can be restored.
 func (e *Node) backupKeeps() time.Duration {
 	return cmp.Or(e.Settings.Backup.Keep, BackupKeepDefault)
 }
 
-// KeepBackup keeps the copy until ctx ends. What fails is tried again, with longer pauses.
+// KeepBackup runs the continuous backup until ctx is done, retrying failures with backoff.
 func (e *Node) KeepBackup(ctx context.Context) {
 	noted := NotedBackup(e.Catalog.View()).Kept
-	if noted != nil && noted.Owner != "" && noted.Owner != e.Host.ClusterID() { // what was checked is of the cluster that this one was restored from
+	// the verification belongs to the cluster this one was restored from
+	if noted != nil && noted.Owner != "" && noted.Owner != e.Host.ClusterID() {
 		noted.Checked, noted.CheckedAt = 0, 0
 	}
 	e.Kept.Begin(noted, e.Clock.UnixMilli())
@@ -114,7 +113,7 @@ func (e *Node) KeepBackup(ctx context.Context) {
 	}
 }
 
-// BackupRound brings the copy up to date, and opens it first where k is nil.
+// BackupRound brings the backup up to date, opening it first if k is nil.
 func (e *Node) BackupRound(ctx context.Context, k *backups.Keeper) (*backups.Keeper, error) {
 	if k != nil && !k.Writes() && e.Kept.needsMending() {
 		e.EndKeeper(k)
@@ -164,7 +163,7 @@ func (e *Node) openKeeper(ctx context.Context, stops bool) (*backups.Keeper, err
 	return k, nil
 }
 
-// tellFound notes what the place is, and says what a restore would not find in it.
+// tellFound records the destination's state and warns about missing data.
 func (e *Node) tellFound(f backups.Found) {
 	e.Kept.find(f, e.Host.ClusterID(), e.Clock.UnixMilli())
 	to, until := e.Settings.Backup.To, wire.Time(f.Until)
@@ -187,7 +186,6 @@ func (e *Node) tellFound(f backups.Found) {
 	}
 }
 
-// saidUntil is how far a backup goes, for the log.
 func saidUntil(t wire.Time) string {
 	if t == 0 {
 		return "nothing can be restored"
@@ -201,8 +199,7 @@ func (e *Node) EndKeeper(k *backups.Keeper) {
 	}
 }
 
-// TellBackup notes how far the copy goes. It says less rather than more: what is not known
-// to be there is not said to be.
+// TellBackup records a round's result, reporting only progress known to be stored.
 func (e *Node) TellBackup(k *backups.Keeper, err error) {
 	if err != nil {
 		e.Counters.backupFailures.Inc()

@@ -7,10 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A server that kept a backup and is started without --backup-to, by hand or as a new node of its cluster, would do without
-// one until somebody needs it. Who means it says so: BackupConfig.Ended.
+// A server started without its usual --backup-to would silently stop backing up, so it warns unless
+// BackupConfig.Ended is set.
 
-// MissBackup warns while this node leads, keeps no backup, and the cluster had one.
+// MissBackup runs on a leader without a backup destination, and warns if the cluster had one.
 func (e *Node) MissBackup(ctx context.Context) {
 	kept := NotedBackup(e.Catalog.View()).Kept
 	if kept == nil {
@@ -27,7 +27,7 @@ func (e *Node) MissBackup(ctx context.Context) {
 	e.Kept.miss(nil)
 }
 
-// forgetKept ends the backup that was kept. What it has stays.
+// forgetKept removes the continuous backup's record from the catalog, leaving its files.
 func (e *Node) forgetKept(ctx context.Context, kept *keptNote) {
 	for !e.putBackupNote(ctx, kept, func(n *backupNote) { n.Kept = nil }) {
 		select {
@@ -39,7 +39,7 @@ func (e *Node) forgetKept(ctx context.Context, kept *keptNote) {
 	e.Log.Info("continuous backup disabled; the existing backup can still be restored", "to", kept.To, "everything_until", saidUntil(kept.Until))
 }
 
-// miss notes the backup that nobody keeps any more; nil: that is over.
+// miss records a backup that is no longer being updated. Nil clears it.
 func (k *BackupKeeper) miss(kept *keptNote) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -48,12 +48,12 @@ func (k *BackupKeeper) miss(kept *keptNote) {
 	}
 }
 
-// missedState is what an operator sees of it.
 func missedState(n *keptNote) KeptBackup {
 	return KeptBackup{To: n.To, Until: n.Until, From: n.From, Gone: n.Gone, GoneBefore: n.olderGone(), Checked: n.Checked}
 }
 
-// lose notes that the backup that went up to until is gone from the place. Those that were lost before may have been longer.
+// lose records that a backup reaching until has disappeared. It keeps earlier losses, which may
+// have covered more.
 func (n *keptNote) lose(until, now wire.Time) {
 	if n.Gone != 0 {
 		for i, older := range n.GoneBefore {
@@ -66,10 +66,9 @@ func (n *keptNote) lose(until, now wire.Time) {
 	n.From, n.Gone = now, until
 }
 
-// forgetLost ends what is said of backups that are gone.
 func (n *keptNote) forgetLost() { n.From, n.Gone, n.GoneBefore = 0, 0, [goneMost]wire.Time{} }
 
-// goneMost is how many are remembered beside the newest. Where there were more, the oldest count.
+// goneMost is the number of earlier losses recorded. The oldest are retained.
 const goneMost = 3
 
 // olderGone returns GoneBefore; nil where there is none.

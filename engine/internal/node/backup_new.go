@@ -14,14 +14,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A data directory that is empty although there is a backup is hardly ever a new shop: its disk is not mounted, or it is
-// lost. A new shop there would take requests, know none of the codes, and sell cards that vanish when the disk is back.
+// An empty data directory with an existing backup usually means an unmounted or lost disk.
+// Initializing it would decline all existing codes and sell cards that vanish when the disk
+// returns.
 
-// newSilence is how long the place of a backup may answer nothing when a new directory is made. Then it is made.
+// newSilence is how long an unresponsive backup destination can delay initialization.
 const newSilence = 5 * time.Second
 
-// MayBegin returns ErrNotMounted where a start would begin a new shop beside the backup of another one. It creates nothing.
-// A node that may find others asks when it has found none: see enter.
+// MayBegin returns ErrNotMounted if the data directory is new but a backup exists. It creates
+// nothing. A joining node checks only if it finds no cluster; see Nodes.enter.
 func (e *Node) MayBegin(ctx context.Context) error {
 	m := &e.Settings.Membership
 	if m.Joins != "" || e.Settings.Cluster != nil && len(e.Settings.Cluster.Join) > 0 {
@@ -34,7 +35,7 @@ func (e *Node) MayBegin(ctx context.Context) error {
 	return e.mayBegin(ctx)
 }
 
-// isNew reports whether there is nothing in a data directory that a start would go on with.
+// isNew reports whether a data directory is uninitialized.
 func isNew(fsys vfs.FS, dir string) (bool, error) {
 	for _, name := range []string{recoveryFile, SecretFile} {
 		if _, err := fsys.Stat(fsys.PathJoin(dir, name)); !errors.Is(err, fs.ErrNotExist) {
@@ -71,5 +72,5 @@ func (e *Node) mayBegin(ctx context.Context) error {
 		e.Settings.Dir, e.Settings.Backup.To, newest.ClusterID, wire.Time(newest.Until), ErrNotMounted)
 }
 
-// ErrNotMounted: a data directory is empty, and the place of its backup is not.
+// ErrNotMounted means that the data directory is empty but its backup destination is not.
 var ErrNotMounted = errors.New("is the data disk mounted?")

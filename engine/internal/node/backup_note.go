@@ -10,12 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The catalog keeps when the newest backup was made and what is known of the place of the one that is kept
-// all the time, so that every node can say it, also after a restart and while the place does not answer.
+// Backup status is stored in the catalog, so every node can report it, even after a restart or
+// while the destination is down.
 
 var backupKind = core.DocumentKind{Kind: catalog.DocumentBackup, Name: "backup", Op: core.OpBackup, Invalid: wire.KeyInvalidPayload}
 
-// backupNoteKey is that of the one note, which belongs to the first project.
+// backupNoteKey identifies the single status document, stored in the first project.
 const backupNoteKey = "newest"
 
 type backupNote struct {
@@ -24,52 +24,54 @@ type backupNote struct {
 	Kept  *keptNote `json:"kept,omitempty"`
 }
 
-// keptNote is what is known of the place of BackupConfig.To.
+// keptNote is the persisted status of the continuous backup.
 type keptNote struct {
 	To    string    `json:"to"`
 	Place string    `json:"place,omitempty"` // see backups.Found
-	Since wire.Time `json:"since"`           // when somebody began to keep a backup there
+	Since wire.Time `json:"since"`           // when backups to this destination began
 	Until wire.Time `json:"until"`
-	// Owner is the cluster that wrote there last by this note. Holder is another one that had the place when this one
-	// was refused there; empty once this one writes. Stranger: it is no relative. Writes: it was seen to write.
+	// Owner is the last cluster recorded as writing there. Holder is another cluster that occupies
+	// the destination, until this one writes. Stranger means that Holder has a different secret,
+	// and Writes that it was seen writing.
 	Owner    string `json:"owner,omitempty"`
 	Holder   string `json:"holder,omitempty"`
 	Stranger bool   `json:"stranger,omitempty"`
 	Writes   bool   `json:"writes,omitempty"`
-	// Away: nothing of this cluster was in the place of the Holder, as if its disk is not mounted.
+	// Away means that the occupied destination had none of this cluster's data, suggesting a wrong
+	// mount.
 	Away bool `json:"away,omitempty"`
-	// Apart: it was on another disk than the data and the system.
+	// Apart means that the destination was on neither the data nor the system disk.
 	Apart bool `json:"apart,omitempty"`
-	// Other is when another place was found under the address, and Lost since when pieces are missing; 0 once
-	// everything can be restored again.
+	// Other is when the destination was found replaced, and Lost when files went missing. Both
+	// reset to 0 after repair.
 	Other wire.Time `json:"other,omitempty"`
 	Lost  wire.Time `json:"lost,omitempty"`
-	// From is the first moment from which on there is no gap, for a day at least, until a check has found the rest whole;
-	// 0: there was none before either.
+	// From is the end of the latest gap, or 0. It is cleared by a successful verification at least
+	// a day later.
 	From wire.Time `json:"from,omitempty"`
-	// Gone is up to when the backup went that was in the place before From and is no longer there; 0: none was.
+	// Gone is the end of the vanished backup that preceded From, or 0.
 	Gone wire.Time `json:"gone,omitempty"`
-	// GoneBefore is the same of those that were lost shortly before.
+	// GoneBefore lists the same for earlier losses.
 	GoneBefore [goneMost]wire.Time `json:"gone_before,omitzero"`
-	// Checked is the newest moment of which every piece was read and found whole, CheckedAt when somebody last
-	// read them, and Trouble what was wrong then.
+	// Checked is the latest verified restore point, CheckedAt the time of the last verification,
+	// and Trouble its error.
 	Checked   wire.Time `json:"checked,omitempty"`
 	CheckedAt wire.Time `json:"checked_at,omitempty"`
 	Trouble   string    `json:"trouble,omitempty"`
 	Gap       string    `json:"gap,omitempty"` // see backups.Report
 }
 
-// noteBackup writes down that there is a backup. It is one without the note, too.
+// noteBackup records a completed backup, best effort.
 func (e *Node) noteBackup(ctx context.Context, info *BackupInfo) {
 	e.putBackupNote(ctx, info, func(n *backupNote) { n.At, n.Bytes = info.At, info.Bytes })
 }
 
-// putBackupNote reports whether that was written down that should be.
+// putBackupNote updates the status document. It returns false if the update should be retried.
 func (e *Node) putBackupNote(ctx context.Context, said any, change func(*backupNote)) bool {
 	v := e.Catalog.View()
 	projects := v.Projects()
 	if e.Recovery != nil || len(projects) == 0 {
-		return true // a restored directory changes nothing
+		return true // read-only during recovery
 	}
 	c := core.OwnCall(projects[0].Ordinal)
 	note, put := backupNote{}, &catalog.PutDocument{Key: backupNoteKey}
@@ -93,7 +95,7 @@ func (e *Node) putBackupNote(ctx context.Context, said any, change func(*backupN
 	return err == nil
 }
 
-// NoteKept lets every node know of the backup, also when another one keeps it.
+// NoteKept saves the continuous backup's status in the catalog when due.
 func (e *Node) NoteKept(ctx context.Context) {
 	note, due := e.Kept.toNote()
 	if !due {
@@ -109,7 +111,7 @@ func (e *Node) NoteKept(ctx context.Context) {
 	}
 }
 
-// NotedBackup returns what the catalog knows of backups.
+// NotedBackup returns the backup status stored in the catalog.
 func NotedBackup(v catalog.View) (note backupNote) {
 	for _, p := range v.Projects() {
 		if d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentBackup, backupNoteKey); ok && json.Unmarshal(d.Body, &note) == nil {

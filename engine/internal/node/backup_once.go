@@ -9,11 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A backup into a bucket, and one of a cluster, is of the kind that is kept all the time, and ends
-// after the first moment. The log brings the snapshots of all groups to that moment: no node has to
-// hold up its changes.
+// A one-time backup of a cluster, or to a bucket, uses the continuous format and stops at its first
+// restore point. The log aligns all groups' snapshots, so writes need not pause.
 
-// backupOnce writes one into a place that has to be empty.
+// backupOnce writes a one-time backup to an empty destination.
 func (e *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err error) {
 	store, err := OpenPlace(e.Settings.FS, to, e.Settings.Backup.Bucket)
 	if err != nil {
@@ -54,5 +53,4 @@ func (e *Node) writeOnce(ctx context.Context, store objects.Store) (*backups.Kee
 	return k, k.Round(ctx)
 }
 
-// inPlace reports whether a backup is written as one that is kept all the time.
 func (e *Node) inPlace(to string) bool { return objects.IsBucket(to) || !e.IsAlone() }

@@ -10,24 +10,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A place belongs to one cluster. Who finds the backup of another one there writes nothing. But a server that was
-// restored is meant to go on where the lost one ended: it takes the place over once nobody writes there any more.
-// An operator who empties a place does so for its owner, who goes on at once. So who was refused there, or has its
-// data from the owner, waits as before: a server that lives writes to an empty place within a minute.
+// A destination belongs to one cluster, and others do not write to it. A restored cluster takes it
+// over once the original has stopped writing. Emptying a destination does not shorten that wait,
+// since a live owner resumes within a minute.
 
 const (
-	// otherEnds is how long a relative is silent that has ended: a server writes once a minute at least.
+	// otherEnds is the idle time after which a related cluster counts as stopped. A live one writes
+	// every minute.
 	otherEnds = 3 * time.Minute
-	// otherLeaves is the same for one that was seen to write: it may be stopped for an upgrade.
+	// otherLeaves applies to a cluster that was seen writing, which may be down for an upgrade.
 	otherLeaves = time.Hour
 )
 
-// otherServer is one that has written to the place.
+// otherServer tracks another writer at the destination.
 type otherServer struct {
 	backups.OtherError
-	since  int64 // when its newest piece was seen first, or the place was seen empty, unix ms; 0: there is no other
-	writes bool  // it was seen to write, or has nothing to do with this cluster
-	guest  bool  // it came to a place of this cluster
+	since  int64 // when the current state was first seen, Unix ms; 0 if no other writer
+	writes bool  // seen writing, or unrelated to this cluster
+	guest  bool  // the destination previously belonged to this cluster
 }
 
 func (o *otherServer) silence() time.Duration {
@@ -37,7 +37,7 @@ func (o *otherServer) silence() time.Duration {
 	return otherEnds
 }
 
-// held is who had the place before, for backups.Config; nil where it was this cluster, or nobody.
+// held returns backups.Config.Held: the previous owner, or nil if none or this cluster.
 func (k *BackupKeeper) held(cluster string) *backups.OtherError {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -45,13 +45,14 @@ func (k *BackupKeeper) held(cluster string) *backups.OtherError {
 	switch {
 	case n.Holder != "":
 		return &backups.OtherError{ClusterID: n.Holder, Kin: !n.Stranger}
-	case n.Owner != "" && n.Owner != cluster: // the note came with its backup
+	case n.Owner != "" && n.Owner != cluster: // the record was restored from that cluster
 		return &backups.OtherError{ClusterID: n.Owner, Kin: true}
 	}
 	return nil
 }
 
-// meetOther notes that the place is somebody else's, and what it still has of this cluster: another disk may be mounted.
+// meetOther records that another cluster owns the destination, and what remains of this one's
+// backup. A different disk may be mounted.
 func (e *Node) meetOther(ctx context.Context, found *backups.OtherError) error {
 	left, err := e.untilOf(ctx, e.Kept.mine(e.Host.ClusterID()))
 	if err == nil {
@@ -60,14 +61,14 @@ func (e *Node) meetOther(ctx context.Context, found *backups.OtherError) error {
 	return errors.Join(e.Kept.meet(found, e.Host.ClusterID(), e.Clock.UnixMilli()), err)
 }
 
-// mine are the clusters whose backup has what this one wrote, or was restored from.
+// mine returns this cluster's ID and that of the cluster it was restored from.
 func (k *BackupKeeper) mine(cluster string) []string {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return []string{cluster, k.note.Owner}
 }
 
-// isLeftOf notes how far the backup of this cluster goes in a place that somebody else has.
+// isLeftOf records this cluster's latest restorable time in an occupied destination.
 func (k *BackupKeeper) isLeftOf(until wire.Time, now int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -83,7 +84,7 @@ func (k *BackupKeeper) isLeftOf(until wire.Time, now int64) {
 	k.changed = k.changed || *n != before || n.Until > k.state.Until
 }
 
-// meet notes who has the place, and says what follows.
+// meet records the other writer and returns an error with advice.
 func (k *BackupKeeper) meet(found *backups.OtherError, cluster string, now int64) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -102,7 +103,7 @@ func (k *BackupKeeper) meet(found *backups.OtherError, cluster string, now int64
 		found, o.silence(), wire.Time(o.since+o.silence().Milliseconds()))
 }
 
-// ended is what backups.Config.Ended has to be.
+// ended returns the value for backups.Config.Ended.
 func (k *BackupKeeper) ended(now int64) string {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -10,13 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-// A directory for backups is often a disk of its own. If that is not mounted, the directory is still there:
-// what is written to it fills the disk of the system, and is lost with it.
+// If a dedicated backup disk is not mounted, writes to its mount point silently go to the system
+// disk.
 
-// placeDisk says on which disk a place is. Both are false where that is not known.
+// placeDisk locates the destination's disk. Both fields are false if it is unknown.
 type placeDisk struct {
-	withData bool // that of the data
-	apart    bool // neither that nor the system's
+	withData bool // on the data disk
+	apart    bool // on neither the data nor the system disk
 }
 
 func (e *Node) placeOf(to string) placeDisk {
@@ -36,7 +36,7 @@ func (e *Node) placeOf(to string) placeDisk {
 	return placeDisk{withData: there == data, apart: err == nil && there != data && there != system}
 }
 
-// deviceOf is the disk of a path, or of the folder that it would be made in.
+// deviceOf returns the device of path or of its nearest existing ancestor.
 func deviceOf(fsys vfs.FS, path string) (vfs.DeviceID, error) {
 	for {
 		info, err := fsys.Stat(path)
@@ -51,7 +51,8 @@ func deviceOf(fsys vfs.FS, path string) (vfs.DeviceID, error) {
 	}
 }
 
-// expects returns what is known of the place. An error: it was on a disk of its own, which is not there.
+// expects returns the recorded destination ID and progress. It fails if a formerly separate disk is
+// not mounted.
 func (k *BackupKeeper) expects(on placeDisk) (place string, until int64, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -19,32 +19,33 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// RestoreConfig says what a data directory is made from.
+// RestoreConfig configures a restore.
 type RestoreConfig struct {
 	FS vfs.FS // nil is the machine's file system
-	// From is a backup, or a place in which BackupConfig keeps one: a directory or s3://BUCKET/PREFIX.
+	// From is a one-time or continuous backup: a directory or s3://BUCKET/PREFIX.
 	From   string
 	Bucket Bucket
-	// Dir is the data directory to make. It must not exist.
+	// Dir is the data directory to create. It must be absent or empty.
 	Dir string
-	// At is the moment to restore; 0 is the newest. A backup that is not kept all the time has one. Up to a minute after its
-	// end a backup gives its newest state, and BackupInfo.At says of when that is.
+	// At is the time to restore; 0 means the latest. A one-time backup has only one restore point.
+	// A time up to a minute after a continuous backup's end selects its latest state, reported in
+	// BackupInfo.At.
 	At wire.Time
-	// Cluster is the id of the one whose backup is meant, of a place that has several.
+	// Cluster selects a cluster ID if From holds several clusters' backups.
 	Cluster string
-	// Erasures are newer lists than the backup's: files, or directories they lie in.
+	// Erasures names newer erasure lists, or directories that contain them.
 	Erasures []string
-	// OnBackup is told whose backup it is, before anything is written, and again if an older moment is restored since pieces
-	// are damaged. nil: nobody wants to know.
+	// OnBackup, if set, is called before writing, and again if corruption forces an earlier restore
+	// point.
 	OnBackup func(*BackupInfo)
-	// OnRoom is told before anything is written how much is free on the disk of Dir, and how much of that the restore takes. An
-	// error ends it. nil: nobody wants to know.
+	// OnRoom, if set, is called before writing with the free and required space. An error aborts
+	// the restore.
 	OnRoom func(free, takes uint64) error
-	// KeepLogs leaves a backup that has several logs as it is. Without it they become one.
+	// KeepLogs disables merging a multi-log backup into one log.
 	KeepLogs bool
 }
 
-// LastStep has a restored directory with all that the backup has, before it can be opened.
+// LastStep post-processes a fully restored directory before it is finalized.
 type LastStep func(ctx context.Context, cfg *RestoreConfig, into *raftstore.Restoring, info *BackupInfo) error
 
 func (cfg *RestoreConfig) tell(info *BackupInfo) {
@@ -53,7 +54,7 @@ func (cfg *RestoreConfig) tell(info *BackupInfo) {
 	}
 }
 
-// askForRoom is asked when Dir was made, and nothing is in it.
+// askForRoom checks for free space once Dir exists and is still empty.
 func (cfg *RestoreConfig) askForRoom(bytes int64) error {
 	disk := diskspace.New(cfg.FS, cfg.Dir, restoreSpare, "")
 	if _, err := disk.Ask(bytes); err != nil || cfg.OnRoom == nil {
@@ -61,20 +62,20 @@ func (cfg *RestoreConfig) askForRoom(bytes int64) error {
 	}
 	free, err := disk.Free()
 	if err != nil {
-		return nil // it is not known, as on a file system in memory
+		return nil // unknown, as on an in-memory file system
 	}
 	return cfg.OnRoom(free, uint64(max(bytes, 0)))
 }
 
-// BackupSpan is a time of which every moment can be restored.
+// BackupSpan is a time range available for point-in-time restore.
 type BackupSpan struct {
 	From  wire.Time `json:"from"`
 	Until wire.Time `json:"until"`
-	// Cluster is the id of the one that was backed up; empty for a backup that has one moment.
+	// Cluster is the source cluster's ID. It is empty for a snapshot-only backup.
 	Cluster string `json:"cluster_id,omitempty"`
 }
 
-// BackupSpans lists what can be restored from a place. Of cfg it needs From.
+// BackupSpans lists the restorable time ranges at cfg.From.
 func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]BackupSpan, error) {
 	cfg = cfg.withDefaults()
 	var info BackupInfo
@@ -108,7 +109,6 @@ func (cfg RestoreConfig) withDefaults() RestoreConfig {
 	return cfg
 }
 
-// place opens what is there to be read.
 func (cfg *RestoreConfig) place() (objects.Store, error) {
 	store, err := OpenPlace(cfg.FS, cfg.From, cfg.Bucket)
 	if err != nil || objects.IsBucket(cfg.From) {
@@ -124,7 +124,7 @@ func (cfg *RestoreConfig) place() (objects.Store, error) {
 	return store, err
 }
 
-// isWhole reports a backup that has one moment.
+// isWhole reports whether From is a snapshot-only backup, with one restore point.
 func (cfg *RestoreConfig) isWhole() bool {
 	if objects.IsBucket(cfg.From) {
 		return false
@@ -133,8 +133,9 @@ func (cfg *RestoreConfig) isWhole() bool {
 	return err == nil
 }
 
-// RestoreTo makes a data directory from any kind of backup, and at a moment of one that is kept all the time. It verifies every
-// file. If one is damaged it leaves nothing, or gives the newest moment before it, where no moment was named.
+// RestoreTo creates a data directory from any backup, verifying every file. If one is corrupt, it
+// fails and leaves nothing or, if no time was requested, restores the latest point before the
+// damage.
 func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	if cfg = cfg.withDefaults(); cfg.isWhole() {
 		return restoreWhole(ctx, &cfg, last)
@@ -145,7 +146,6 @@ func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info Back
 	return info, nil
 }
 
-// restoreWhole restores a backup that has one moment.
 func restoreWhole(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	if cfg.At != 0 {
 		if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
@@ -190,7 +190,7 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, poi
 		return info, err
 	}
 	defer func() {
-		if err != nil { // the next try needs it as it was
+		if err != nil { // clean up for a retry
 			err = errors.Join(err, undo())
 		}
 	}()
@@ -202,7 +202,7 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, poi
 	if err := cfg.askForRoom(info.Bytes); err != nil {
 		return info, err
 	}
-	// The marker comes first: a directory that is half restored must not serve.
+	// Write the marker first, so that a partial restore cannot serve.
 	if err := writeJSON(cfg.FS, cfg.Dir, recoveryFile, &info); err != nil {
 		return info, err
 	}
@@ -218,11 +218,11 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, poi
 	return info, writeJSON(cfg.FS, cfg.Dir, recoveryFile, &info)
 }
 
-// historyAge is less than the age of every record that is archived, and more than the time between a
-// file of records and the log that speaks of it.
+// historyAge is below the minimum age of archived records, and above the delay between a history
+// file and the log entry that refers to it.
 const historyAge = 12 * time.Hour
 
-// restoreLogs writes the groups and what lies beside their logs.
+// restoreLogs restores the groups and their auxiliary files.
 func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo, last LastStep) error {
 	into, err := raftstore.BeginRestore(cfg.FS, cfg.FS.PathJoin(cfg.Dir, ReplicaDir))
 	if err != nil {
@@ -248,16 +248,15 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 	return errors.Join(err, into.Close())
 }
 
-// catalogIndexOf is how much of the catalog a command of a shard knows.
+// catalogIndexOf returns the catalog index at which a shard command was evaluated.
 func catalogIndexOf(cmd []byte) uint64 {
 	var h shard.Header
 	if _, err := shard.DecodeHeader(cmd, &h); err != nil {
-		return 0 // the first start finds out, and says what is wrong
+		return 0 // the first startup reports the error
 	}
 	return h.CatalogIndex
 }
 
-// addFile writes a file of a folder of the data directory.
 func (cfg *RestoreConfig) addFile(folder, name string, r io.Reader) error {
 	if !fs.ValidPath(folder) || !fs.ValidPath(name) || cfg.FS.PathBase(name) != name {
 		return errors.New("invalid file name for a data directory")
@@ -279,8 +278,8 @@ func (cfg *RestoreConfig) addFile(folder, name string, r io.Reader) error {
 
 const copyBytes = 64 << 10
 
-// restoreNewestErasures writes the list of the place, which is newer than the moment, with those that
-// were given.
+// restoreNewestErasures merges the destination's latest erasure list, which may postdate the
+// restore point, with cfg.Erasures.
 func restoreNewestErasures(ctx context.Context, cfg *RestoreConfig, store objects.Store, secret []byte) (int, error) {
 	list, err := backups.Erasures(ctx, store)
 	if err != nil {

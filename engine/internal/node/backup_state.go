@@ -11,29 +11,29 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// KeptBackup says how far the copy goes that is kept all the time.
+// KeptBackup reports the progress of the continuous backup.
 type KeptBackup struct {
 	To string `json:"to"`
-	// Until: everything that was acknowledged before can be restored. 0: nothing can be yet.
+	// Until is the latest restorable time, or 0 if there is none yet.
 	Until wire.Time `json:"until"`
-	// From is the first moment from which on there is no gap, after older ones were lost or another server had the place.
-	// A day later, when the rest was read and found whole, it is 0 again.
+	// From is the end of the latest gap, caused by lost files or another writer. It resets to 0
+	// after a successful verification at least a day later.
 	From wire.Time `json:"from,omitempty"`
-	// Gone is up to when the backup went that was in this place before From and is not there any more. It may be whole on
-	// a disk that is not mounted, or in a copy. 0: there was none.
+	// Gone is the end of the vanished backup that preceded From, or 0. That backup may survive on
+	// an unmounted disk or in a copy.
 	Gone wire.Time `json:"gone,omitempty"`
-	// GoneBefore is the same of backups that were lost shortly before that one; nil if none was. A pointer, as Warnings is.
+	// GoneBefore lists the same for earlier losses, or is nil. It is a pointer to keep the struct
+	// comparable.
 	GoneBefore *[]wire.Time `json:"gone_before,omitempty"`
-	// Checked is the newest moment that can be restored by what was read of the backup. 0: nothing was yet.
+	// Checked is the latest verified restore point, or 0.
 	Checked wire.Time `json:"checked,omitempty"`
-	// Error is why the last attempt failed; empty when it did not.
+	// Error is the last attempt's error, if any.
 	Error string `json:"error,omitempty"`
-	// Warnings say why the backup may not help when it is needed; nil if nothing does. A pointer, since programs
-	// compare values of this type.
+	// Warnings lists risks to the backup, or is nil. It is a pointer to keep the struct comparable.
 	Warnings *[]string `json:"warnings,omitempty"`
 }
 
-// Why a backup may not help when it is needed: values of a label.
+// Backup warning reasons, used as metric labels.
 const (
 	warnSameDisk   = "same_disk"
 	warnOtherPlace = "other_place"
@@ -43,33 +43,33 @@ const (
 	warnNotKept    = "not_kept"
 )
 
-// BackupWarnings are all of them.
+// BackupWarnings lists all warning reasons.
 var BackupWarnings = [...]string{warnSameDisk, warnOtherPlace, warnOther, warnLost, warnBroken, warnNotKept}
 
-// silenceMax is how long the place may let everybody wait before that is an error.
+// silenceMax is how long the destination may be unresponsive before that is reported as an error.
 const silenceMax = 15 * time.Second
 
-// BackupKeeper is what the engine knows of it.
+// BackupKeeper tracks the status of the continuous backup.
 type BackupKeeper struct {
-	Store objects.Store // nil: none is kept
+	Store objects.Store // nil if disabled
 
 	mu       sync.Mutex // guards what follows
 	state    KeptBackup
-	runs     bool // this node keeps it
+	runs     bool // this node runs the backup
 	note     keptNote
 	sameDisk bool
-	changed  bool                  // the note, since the catalog got it
-	broken   []backups.BrokenError // what a check has found, for who writes the backup
-	again    bool                  // it is checked as soon as everything can be restored again
-	sound    bool                  // everything can be, by who writes it
-	here     string                // what the place is called; see backups.Found
-	anew     bool                  // nothing can be restored from the place before its next snapshots
-	parted   bool                  // between what can be restored from it and its next snapshots
+	changed  bool                  // the record has unsaved changes
+	broken   []backups.BrokenError // found by verification, awaiting repair
+	again    bool                  // verify as soon as the backup is healthy
+	sound    bool                  // the writer considers everything restorable
+	here     string                // see backups.Found
+	anew     bool                  // nothing is restorable until the next snapshots
+	parted   bool                  // a gap precedes the next snapshots
 	other    otherServer
-	missed   *keptNote // the backup that this node should keep, and does not: see MissBackup
+	missed   *keptNote // expected but not configured; see MissBackup
 }
 
-// Begin takes up what the catalog knows: the place may not answer.
+// Begin loads the status from the catalog, since the destination may be down.
 func (k *BackupKeeper) Begin(noted *keptNote, now int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -87,7 +87,7 @@ func (k *BackupKeeper) end() {
 	k.runs = false
 }
 
-// Look returns what an operator sees. runs: this node keeps a backup, or should.
+// Look returns the status, and whether this node runs or should run the backup.
 func (k *BackupKeeper) Look() (state KeptBackup, runs bool) {
 	silent := k.silent()
 	k.mu.Lock()
@@ -103,13 +103,13 @@ func (k *BackupKeeper) Look() (state KeptBackup, runs bool) {
 	return state, k.runs
 }
 
-// fails reports a backup that this node should keep, and that is not written or cannot be restored.
+// fails reports whether this node's last backup write or verification failed.
 func (k *BackupKeeper) fails() bool {
 	state, runs := k.Look()
 	return runs && (state.Error != "" || k.Warnings()[warnBroken] != "")
 }
 
-// silent is for how long the place has let everybody wait.
+// silent returns how long the destination has been unresponsive.
 func (k *BackupKeeper) silent() time.Duration {
 	if w, ok := k.Store.(*objects.Watched); ok {
 		return w.Silent()
@@ -117,8 +117,7 @@ func (k *BackupKeeper) silent() time.Duration {
 	return 0
 }
 
-// Behind is how much would be lost now, in ms. While nothing can be restored, it is all since somebody began
-// to keep a backup.
+// Behind returns the backup lag in ms. If nothing is restorable, it counts from when backups began.
 func (k *BackupKeeper) Behind(now int64) int64 {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -128,8 +127,8 @@ func (k *BackupKeeper) Behind(now int64) int64 {
 	return max(0, now-int64(max(k.note.Since, k.state.Until)))
 }
 
-// tell notes how far the copy goes, and what came of the last attempt. 0: that is not known. It returns the
-// error of before.
+// tell records a round's progress (0 if unknown) and error. It returns the previous error and the
+// new status.
 func (k *BackupKeeper) tell(until wire.Time, err error) (was string, now KeptBackup) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -143,7 +142,7 @@ func (k *BackupKeeper) tell(until wire.Time, err error) (was string, now KeptBac
 	return was, k.state
 }
 
-// find notes what a place is.
+// find records the state of a newly opened destination.
 func (k *BackupKeeper) find(f backups.Found, cluster string, now int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -151,7 +150,7 @@ func (k *BackupKeeper) find(f backups.Found, cluster string, now int64) {
 	if k.anew = f.Until == 0; k.anew {
 		k.loseAllLocked(now)
 	} else if f.Other || n.Away {
-		n.forgetLost() // that was of another place
+		n.forgetLost() // those losses concerned another destination
 	}
 	if k.parted = f.Begins && !k.anew; f.From != 0 {
 		n.From = wire.Time(f.From)
@@ -171,8 +170,7 @@ func (k *BackupKeeper) find(f backups.Found, cluster string, now int64) {
 	k.changed = k.changed || k.note != before
 }
 
-// whole notes that everything up to now can be restored from the place: what was wrong with it is mended. from is the
-// moment of the newest snapshots.
+// whole marks the backup as fully restorable. from is the time of the newest snapshots.
 func (k *BackupKeeper) whole(from wire.Time) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -185,7 +183,7 @@ func (k *BackupKeeper) whole(from wire.Time) {
 	k.changed = k.changed || k.note != before
 }
 
-// loseAllLocked notes that nothing can be restored any more.
+// loseAllLocked records that nothing is restorable.
 func (k *BackupKeeper) loseAllLocked(now int64) {
 	if k.state.Until != 0 {
 		k.note.lose(k.state.Until, wire.Time(now))
@@ -193,7 +191,8 @@ func (k *BackupKeeper) loseAllLocked(now int64) {
 	k.state.Until = 0
 }
 
-// lost notes that pieces are missing. What was checked may be among them. New snapshots follow if err names a piece.
+// lost records missing files, which invalidates the last verification. If err names a file, new
+// snapshots follow.
 func (k *BackupKeeper) lost(err error, now int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -207,14 +206,14 @@ func (k *BackupKeeper) lost(err error, now int64) {
 	}
 }
 
-// isLeft notes how far the place can be restored after it has lost pieces.
+// isLeft sets the latest restorable time after files were lost.
 func (k *BackupKeeper) isLeft(until wire.Time) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.state.Until, k.changed = until, true
 }
 
-// toNote returns what the catalog should know, when it is time for that.
+// toNote returns the record, and whether it is due to be saved.
 func (k *BackupKeeper) toNote() (note keptNote, due bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -225,14 +224,14 @@ func (k *BackupKeeper) toNote() (note keptNote, due bool) {
 	return k.note, due
 }
 
-// noteAgain takes back a note that the catalog did not get.
+// noteAgain marks the record as unsaved after a failed save.
 func (k *BackupKeeper) noteAgain() {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.changed = true
 }
 
-// Warnings says why the backup may not help when it is needed, by the reasons of BackupWarnings.
+// Warnings returns the active warnings, keyed by reason.
 func (k *BackupKeeper) Warnings() map[string]string {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -12,27 +12,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// BackupReport says what is in a backup, after all of it was read.
+// BackupReport is the result of VerifyBackup.
 type BackupReport struct {
 	Place string `json:"place"`
-	// Until is the newest moment that can be restored; 0: there is none.
+	// Until is the latest restorable time, or 0.
 	Until    wire.Time       `json:"until"`
 	Spans    []BackupSpan    `json:"spans"`
-	Objects  int             `json:"objects,omitempty"` // that were read
+	Objects  int             `json:"objects,omitempty"` // number read
 	Bytes    int64           `json:"bytes"`
 	Problems []BackupProblem `json:"problems"`
-	// More is how many problems there are beside those that are named.
+	// More counts problems omitted from Problems.
 	More int `json:"more_problems,omitempty"`
 }
 
-// BackupProblem is a piece that is missing or damaged.
+// BackupProblem describes a missing or corrupt file.
 type BackupProblem struct {
 	Piece   string `json:"piece"`
 	Problem string `json:"problem"`
 }
 
-// VerifyBackup reads a backup as a restore would, in little memory, and changes nothing. Of cfg it needs From. An
-// error says that the backup could not be read; what is wrong with it is in the report.
+// VerifyBackup verifies the backup at cfg.From, read-only and in bounded memory. Problems appear in
+// the report; an error means that the backup could not be read.
 func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error) {
 	cfg = cfg.withDefaults()
 	if cfg.isWhole() {
@@ -57,7 +57,7 @@ func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error)
 	return out, nil
 }
 
-// verifyWhole reads a backup that has one moment. One piece that is damaged spoils it.
+// verifyWhole verifies a snapshot-only backup, which any damage makes unrestorable.
 func verifyWhole(cfg *RestoreConfig) (*BackupReport, error) {
 	var info BackupInfo
 	if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
@@ -83,10 +83,10 @@ func verifyWhole(cfg *RestoreConfig) (*BackupReport, error) {
 	return out, nil
 }
 
-// ErrBackupBroken: pieces of a backup are missing or damaged.
+// ErrBackupBroken means that backup files are missing or corrupt.
 var ErrBackupBroken = errors.New("backup files are missing or damaged")
 
-// Err is ErrBackupBroken where a report has problems.
+// Err returns ErrBackupBroken if the report has problems.
 func (r *BackupReport) Err() error {
 	if n := len(r.Problems) + r.More; n > 0 {
 		return fmt.Errorf("%w: %d", ErrBackupBroken, n)

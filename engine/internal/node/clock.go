@@ -9,44 +9,39 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ClockStatus is what the node thinks of its clock.
+// ClockStatus reports the health of the node's clock.
 type ClockStatus struct {
 	Now wire.Time `json:"now"`
-	// AheadSeconds is by how much the clock runs ahead of the other nodes' clocks, below zero
-	// where it is behind; or on a node that is alone of what the process has lived through since
-	// it started, or since the clock was accepted.
+	// AheadSeconds is the clock's signed offset from its peers. On a standalone node it is the
+	// offset from monotonic time since startup or the last AcceptClock.
 	AheadSeconds int64 `json:"ahead_seconds"`
-	// Refused: changes are answered with clock_jump.
+	// Refused means that writes are rejected with clock_jump.
 	Refused bool `json:"refused"`
-	// Accepted: this call made the clock acceptable.
+	// Accepted means that this call accepted the clock.
 	Accepted bool `json:"accepted"`
-	// Replicated is the time by which everything is decided, and ReplicatedAheadSeconds by
-	// how much it is ahead of the clock: until then reservations do not end and dates are
-	// those of the future.
+	// Replicated is the time used for all decisions, and ReplicatedAheadSeconds its lead over the
+	// clock. While it leads, reservations do not expire and dates are evaluated in the future.
 	Replicated             wire.Time `json:"replicated"`
 	ReplicatedAheadSeconds int64     `json:"replicated_ahead_seconds"`
-	// LeaptSeconds is how far replicated time went on at the start of this process: how
-	// long nothing was served, or how wrong the clock was.
+	// LeaptSeconds is the jump in replicated time at startup, caused by downtime or a wrong clock.
 	LeaptSeconds int64 `json:"leapt_seconds"`
-	// TurnedBackSeconds is by how much this call set replicated time back.
+	// TurnedBackSeconds is how far this call rewound replicated time.
 	TurnedBackSeconds int64 `json:"turned_back_seconds,omitempty"`
 }
 
 const (
-	// replicatedAheadMin is noise of time services: replicated time that is ahead by less
-	// is soon overtaken.
+	// replicatedAheadMin is the lead that is ignored as NTP noise.
 	replicatedAheadMin = time.Second
-	// leapMin is logged at a start.
+	// leapMin is the startup time jump that triggers a warning.
 	leapMin = time.Hour
-	// turnBackWait bounds how long changes are kept out while time is turned back.
+	// turnBackWait limits how long writes are paused to rewind time.
 	turnBackWait = 10 * time.Second
 )
 
-// clockNear is how close the time that an operator states must be to the node's:
-// far enough for a time that was typed, near enough to tell a jump from the truth.
+// clockNear is the tolerance for an operator-supplied time: loose enough for typing, tight enough
+// to catch a jump.
 const clockNear = 2 * time.Minute
 
-// ClockStatus reads the clock.
 func (e *Node) ClockStatus() ClockStatus {
 	ahead, refused := e.Stamper.Look()
 	now, last, leapt := e.ReplicatedTime()
@@ -54,8 +49,8 @@ func (e *Node) ClockStatus() ClockStatus {
 		Replicated: wire.Time(last), ReplicatedAheadSeconds: max(0, last-now) / 1000, LeaptSeconds: leapt / 1000}
 }
 
-// ReplicatedTime is the clock, the time of the group that is furthest ahead, and the
-// longest leap of a group at this start, in milliseconds.
+// ReplicatedTime returns the clock, and the latest timestamp and largest startup jump of any group,
+// all in ms.
 func (e *Node) ReplicatedTime() (now, last, leapt int64) {
 	s := e.CatLog.Status()
 	last, leapt = s.LastStamp, s.Leapt
@@ -66,8 +61,8 @@ func (e *Node) ReplicatedTime() (now, last, leapt int64) {
 	return e.Clock.UnixMilli(), last, leapt
 }
 
-// NoteTime logs at a start what a wrong clock does, or has done, to replicated time. It
-// asks nobody: see stamper.
+// NoteTime warns at startup if replicated time is ahead or has jumped. It does not block startup;
+// see stamper.
 func (e *Node) NoteTime() {
 	now, last, leapt := e.ReplicatedTime()
 	if ahead := last - now; ahead > replicatedAheadMin.Milliseconds() {
@@ -80,8 +75,7 @@ func (e *Node) NoteTime() {
 	}
 }
 
-// turnBack sets the replicated time of every group back to the clock, while no change is
-// under way.
+// turnBack pauses writes and rewinds every group's replicated time to the clock.
 func (e *Node) turnBack() error {
 	ctx, cancel := context.WithTimeout(e.Running, turnBackWait)
 	defer cancel()
@@ -100,16 +94,12 @@ func (e *Node) turnBack() error {
 	return nil
 }
 
-// AcceptClock ends a refusal with clock_jump where the clock is right: a machine
-// that was suspended, not one whose clock is wrong. Replicated time follows the
-// clock from the next change on, and never goes back: what ends until then is
-// expired for ever. So the operator says what time it is, read elsewhere, and a
-// node whose clock says otherwise refuses. Where no change is refused, nothing is
-// done, so that asking twice is harmless.
+// AcceptClock clears clock_jump when the clock is correct, as after a suspend. Replicated time then
+// follows the clock, and anything due by then expires. As a safeguard, at must be the current time
+// from another source, and must match the node's clock. Repeated calls are harmless.
 //
-// It is also the way back from a clock that was wrong at a start: where replicated time
-// is ahead of the clock, and the operator says that the clock is right, time is turned
-// back to it.
+// If replicated time is ahead because the clock was wrong at an earlier startup, it is rewound to
+// the clock.
 func (e *Node) AcceptClock(at wire.Time) (ClockStatus, error) {
 	c := core.Call{}
 	near := func(ms int64) bool {

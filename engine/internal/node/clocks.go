@@ -11,46 +11,44 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// On several nodes the clocks of the others tell whether this one is right. The middle one counts: of
-// two the one that is behind, since time that has passed by mistake expires codes, and time that stands
-// still does not. A node whose clock is wrong stamps nothing (stamper), and another one leads.
+// A cluster judges each clock against the median. Ties go to the earlier clock, because advancing
+// time wrongly expires codes and holding it back does not. A node with a skewed clock issues no
+// timestamps (see stamper) and transfers leadership.
 
 const (
-	// clocksApartMax is far more than a time service leaves, and less than a shop would notice.
+	// clocksApartMax is far above NTP error, but too small to affect a shop.
 	clocksApartMax = time.Second
-	// compareEvery is how old a comparison is at the first stamp of a term, at most; what the clock
-	// has jumped since is in it.
+	// compareEvery bounds a comparison's age at a term's first timestamp. Local jumps since then
+	// are accounted for.
 	compareEvery = time.Second
-	// compareWait is for an answer. One that takes longer says too little.
+	// compareWait discards responses too slow to be accurate.
 	compareWait = 500 * time.Millisecond
-	// comparisonHolds is how long the clocks of nodes that are silent are believed to go on.
+	// comparisonHolds is how long a comparison stays valid without peer responses.
 	comparisonHolds = time.Minute
 )
 
-// Comparison is what the other nodes' clocks said.
+// Comparison is the result of polling all nodes' clocks and disks.
 type Comparison struct {
-	apart int64     // by how much this clock was ahead of the middle one, in milliseconds
-	base  int64     // this clock then
+	apart int64     // local offset from the median, ms
+	base  int64     // local clock at the time
 	At    time.Time // with the monotonic reading
-	Wrong []string  // nodes whose clock is not near the middle one either
+	Wrong []string  // nodes with skewed clocks
 	low   []string  // nodes whose disk is nearly full
-	full  bool      // without them too few voters are left: see IsFull
-	// fullForJobs is full for jobs: see IsFullForJobs. One node whose disk is nearly full is enough: it writes what jobs
-	// write, too, and would end.
+	full  bool      // no quorum has disk space; see IsFull
+	// fullForJobs backs IsFullForJobs. One nearly full node suffices, since replicating job writes
+	// would crash it.
 	fullForJobs bool
 }
 
-// clockOf is the clock of a node.
 type clockOf struct {
-	node  string
-	ahead int64 // of this node's, in milliseconds: as little as the answer leaves room for
-	low   bool  // its disk is nearly full
-	// lowForJobs: it has no space for jobs.
+	node       string
+	ahead      int64 // smallest offset from the local clock consistent with the round trip, ms
+	low        bool  // its disk is nearly full
 	lowForJobs bool
 	err        error
 }
 
-// AnswerNodes answers what nodes ask from the first moment on.
+// AnswerNodes registers the RPC handlers needed from the start.
 func (e *Node) AnswerNodes() {
 	e.Host.Handle(core.AskClock, func(context.Context, string, []byte) ([]byte, error) {
 		answer := binary.LittleEndian.AppendUint64(nil, uint64(e.Clock.UnixMilli()))
@@ -66,7 +64,7 @@ func (e *Node) AnswerNodes() {
 	e.Host.Handle(core.AskMemory, e.answerMemory)
 }
 
-// CompareClocks asks all nodes what time it is.
+// CompareClocks polls all nodes' clocks and disk status.
 func (e *Node) CompareClocks(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, compareWait)
 	defer cancel()
@@ -82,7 +80,7 @@ func (e *Node) CompareClocks(ctx context.Context) {
 		}
 	}
 	if len(all) < 2 {
-		return // nobody else: what was known holds for a while
+		return // keep the previous comparison
 	}
 	slices.SortFunc(all, func(a, b clockOf) int { return int(max(-1, min(1, a.ahead-b.ahead))) })
 	middle := all[(len(all)-1)/2].ahead
@@ -114,12 +112,13 @@ func (e *Node) askClock(ctx context.Context, node string) clockOf {
 	if err != nil {
 		return clockOf{err: err}
 	}
-	now := int64(binary.LittleEndian.Uint64(answer))                         // read at some moment between the two
-	says := func(at int) bool { return len(answer) > at && answer[at] != 0 } // older versions say less
+	now := int64(binary.LittleEndian.Uint64(answer)) // read between began and ended
+	// older versions omit these flags
+	says := func(at int) bool { return len(answer) > at && answer[at] != 0 }
 	return clockOf{node: node, ahead: max(now-ended, 0) + min(now-began, 0), low: says(8), lowForJobs: says(9)}
 }
 
-// wrongClock says that the clock of a node is not near that of most.
+// wrongClock returns a warning if node's clock is skewed, or "".
 func (e *Node) wrongClock(node string) string {
 	c := e.Stamper.Compared.Load()
 	if c == nil || e.Clock.Now().Sub(c.At) > comparisonHolds || !slices.Contains(c.Wrong, node) {
@@ -130,7 +129,8 @@ func (e *Node) wrongClock(node string) string {
 
 func isApart(millis int64) bool { return max(millis, -millis) > clocksApartMax.Milliseconds() }
 
-// WatchClocks compares the clocks now and then, and hands leadership over while this node's is wrong.
+// WatchClocks periodically compares clocks, and transfers leadership if this node's clock is skewed
+// or its disk is low.
 func (e *Node) WatchClocks(ctx context.Context) {
 	t := time.NewTicker(compareEvery)
 	defer t.Stop()
@@ -150,7 +150,7 @@ func (e *Node) WatchClocks(ctx context.Context) {
 	}
 }
 
-// letOthersLead hands over to nodes that are better off. why is logged where that fails.
+// letOthersLead transfers leadership to healthy nodes, logging the given message on failure.
 func (e *Node) letOthersLead(ctx context.Context, why string) {
 	c := e.Stamper.Compared.Load()
 	err := e.handOver(ctx, func(node string) bool { return !slices.Contains(c.Wrong, node) && !slices.Contains(c.low, node) })

@@ -14,28 +14,27 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// Cluster is what a node needs to be one of several. They hold the same data; any of them
-// takes any request.
+// Cluster configures clustering. Every node has all data and accepts any request.
 type Cluster struct {
-	// Name is by which people know the node. No other node of the cluster has it.
+	// Name is the node's human-readable name, unique in the cluster.
 	Name string
-	// Listen is the address, host:port, that other nodes connect to, and Advertise the one
-	// that they are told; by default the same.
+	// Listen is the host:port for peer connections. Advertise is the address announced to peers, by
+	// default the same.
 	Listen, Advertise string
-	// Join are addresses of nodes. A new directory becomes a part of the cluster that it finds
-	// there. While nobody there has a cluster, the node whose address is the first begins one:
-	// the list has to be the same on all of them. Without a list a new directory begins one.
+	// Join lists node addresses through which a new directory finds its cluster. If none has a
+	// cluster, the first bootstraps one, so the list must be identical on all nodes. With an empty
+	// list, a new directory bootstraps.
 	Join []string
-	// NoVote: the node takes requests as the others do, and has no vote. So it may come and go without an
-	// operator. A node that votes already keeps its vote.
+	// NoVote makes the node a non-voting member, which serves requests and can join or leave
+	// without an operator. An existing voter keeps its vote.
 	NoVote bool
-	// Certificate, Key and Authority are files in PEM: see network.Certificates.
+	// Certificate, Key and Authority are PEM files. See network.Certificates.
 	Certificate, Key, Authority string
 	// Insecure allows addresses other than loopback without certificates.
 	Insecure bool
 }
 
-// nodeNames are fit for a host name, an address and a label of a metric.
+// nodeNames matches names usable in host names, URLs and metric labels.
 var nodeNames = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$`)
 
 func Check(c *Cluster) error {
@@ -64,33 +63,32 @@ func (c *Cluster) certificates() *network.Certificates {
 	return &network.Certificates{Certificate: c.Certificate, Key: c.Key, Authority: c.Authority}
 }
 
-// Nodes is what an engine knows of the cluster that it is a part of. Its methods may be called
-// on nil, which is a node that is alone.
+// Nodes manages cluster membership. A nil *Nodes represents a standalone node.
 type Nodes struct {
-	listens chan struct{} // closed when door is there: others may ask a moment before
+	listens chan struct{} // closed once the listener is set; discovery may arrive earlier
 	e       *Node
 	door    door
 	wake    core.Signal
-	// Notes are the nodes that this one knows.
+	// Notes caches the known nodes.
 	Notes atomic.Pointer[[]Note]
-	// catalogOpen and open say what may be asked of the engine while it opens.
+	// catalogOpen and Open track startup progress.
 	catalogOpen, Open atomic.Bool
 	removed           atomic.Bool // see leave
 
 	mu      sync.Mutex           // guards the fields below
-	trouble map[placeIn]string   // why nodes get no further, in groups that this one leads
-	waiting map[string]waiter    // nodes that were refused, by id
-	asked   map[string]time.Time // when nodes have asked for their place, by id
+	trouble map[placeIn]string   // convergence errors in groups this node leads
+	waiting map[string]waiter    // rejected join requests, by node ID
+	asked   map[string]time.Time // last join request, by node ID
 }
 
-// door is the network of a node before it listens: that begins when the directory is this
-// process's alone, since another process on it is the error that helps.
+// door defers listening until the directory is locked, so that a second process reports the lock
+// rather than a busy port.
 type door struct {
 	*network.TCP
 	n *Nodes
 }
 
-// Open implements network.Network. Nobody hears of this node before it has looked around.
+// Open implements network.Network. It checks for identity conflicts before announcing this node.
 func (d *door) Open(self network.Self, r network.Receiver) error {
 	if err := d.n.refuseForeign(d.n.e.Running, self); err != nil {
 		return err
@@ -103,7 +101,7 @@ func (d *door) Open(self network.Self, r network.Receiver) error {
 	return d.TCP.Open(self, r)
 }
 
-// newNodes is called with every engine.
+// newNodes returns nil for a standalone node.
 func newNodes(e *Node) *Nodes {
 	m := &e.Settings.Membership
 	if m.Network == nil && e.Settings.Cluster == nil {
@@ -117,7 +115,7 @@ func newNodes(e *Node) *Nodes {
 	return n
 }
 
-// Locked is called as soon as the directory is this process's alone.
+// Locked is called once the data directory is locked.
 func (e *Node) Locked() error {
 	if err := errors.Join(e.tidy(), e.forsake()); err != nil {
 		return err
@@ -136,7 +134,7 @@ func (n *Nodes) listen() error {
 	n.Notes.Store(&notes)
 	c, peers := n.e.Settings.Cluster, make(map[string]string, len(notes))
 	for _, o := range notes {
-		if o.State != noteRemoved { // else it would be called
+		if o.State != noteRemoved { // do not dial removed nodes
 			peers[o.Node] = o.Address
 		}
 	}
@@ -158,7 +156,7 @@ func (n *Nodes) Close() error {
 	if n == nil || n.door.TCP == nil {
 		return nil
 	}
-	return n.door.TCP.Close() // the host has closed it, if it came so far
+	return n.door.TCP.Close() // the host may already have closed it
 }
 
 // CatalogOpened is called while the engine opens.
@@ -172,16 +170,16 @@ func (n *Nodes) CatalogOpened() {
 func (e *Node) CatalogChanged() {
 	e.KickFences()
 	if e.Nodes != nil {
-		e.Nodes.wake.Ring() // it may be about nodes
+		e.Nodes.wake.Ring() // the node list may have changed
 	}
 }
 
-// FollowNodes begins what a member does for the others.
+// FollowNodes registers cluster RPC handlers and starts membership reconciliation.
 func (e *Node) FollowNodes() {
 	e.Host.Handle(core.AskReport, e.report)
 	e.Host.Handle(core.AskClusterChange, answerChange(e.changeCluster))
 	e.Host.Handle(core.AskGroupChange, answerChange(e.changeGroup))
-	if e.Nodes == nil || e.Recovery != nil || e.Settings.Reconcile { // a restored directory is one node until an operator has said that it may serve
+	if e.Nodes == nil || e.Recovery != nil || e.Settings.Reconcile { // a node in recovery mode stays alone
 		return
 	}
 	e.Nodes.Open.Store(true)
@@ -191,8 +189,8 @@ func (e *Node) FollowNodes() {
 	}
 }
 
-// Connections counts those to other nodes, and says when the certificate for them ends, in
-// seconds since 1970.
+// Connections returns the number of connected peers and the cluster certificate's expiry in Unix
+// seconds.
 func (n *Nodes) Connections() (count int, ends int64) {
 	if n == nil || n.door.TCP == nil {
 		return 0, 0

@@ -9,10 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// The directory of one of several nodes that is opened without the others.
-
-// refuseAlone: the directory of one of several nodes can neither serve nor be changed without
-// the others. It would wait for them for ever.
+// refuseAlone rejects opening a cluster member's directory standalone, which would wait for its
+// peers forever.
 func (e *Node) refuseAlone() error {
 	others, err := e.lostNodes()
 	if err != nil || len(others) == 0 {
@@ -22,7 +20,7 @@ func (e *Node) refuseAlone() error {
 		"If a majority of nodes is permanently lost, see docs/operations/high-availability.md, Quorum loss", ErrMember, strings.Join(others, ", "))
 }
 
-// lostNodes are the others of a directory that is opened alone.
+// lostNodes describes the recorded peers of a directory opened standalone.
 func (e *Node) lostNodes() (others []string, err error) {
 	notes, err := (&Nodes{e: e}).load()
 	for _, o := range notes {
@@ -33,14 +31,14 @@ func (e *Node) lostNodes() (others []string, err error) {
 	return others, err
 }
 
-// forsake lets the directory of one of several nodes go on alone, in recovery, if its operator has
-// accepted that it may lack what others had acknowledged.
+// forsake turns a member's directory into a single-node cluster in recovery mode, if the operator
+// accepts data loss.
 func (e *Node) forsake() error {
 	if e.Settings.Membership.Network != nil || !e.Settings.AcceptDataLoss {
 		return nil
 	}
 	others, err := e.lostNodes()
-	if err != nil || len(others) < 2 { // it is one of them
+	if err != nil || len(others) < 2 { // the list includes this node
 		return err
 	}
 	dir := e.Settings.FS.PathJoin(e.Settings.Dir, ReplicaDir)
@@ -51,5 +49,6 @@ func (e *Node) forsake() error {
 	return durable.Remove(e.Settings.FS, dir, nodesFile)
 }
 
-// ErrMember: a data directory was opened alone that is one of several. Its text names the others.
+// ErrMember means that a cluster member's directory was opened standalone. The message names its
+// peers.
 var ErrMember = errors.New("this is the data directory of a node in a cluster with")

@@ -13,24 +13,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// groupChange is what the leader of a group is asked to do with it.
+// groupChange is a request to a group's leader.
 type groupChange struct {
 	Group    string `json:"group"`
 	Transfer string `json:"transfer,omitempty"` // to this node
 	Raise    uint32 `json:"raise,omitempty"`    // the active version
 }
 
-// changeAnswer carries an error as it is over the network.
+// changeAnswer carries a structured error across an RPC.
 type changeAnswer struct {
 	Error *wire.Error `json:"error,omitempty"`
 }
 
-// leaderPatience is how long a change of the cluster is asked for again while another node begins
-// to lead, as requests are.
+// leaderPatience is how long a cluster change is retried during an election.
 const leaderPatience = 10 * time.Second
 
-// ChangeCluster makes a change at whichever node leads. What takes long goes on by itself:
-// ClusterStatus shows how far it is.
+// ChangeCluster applies a change through the leader. Long changes continue in the background;
+// ClusterStatus reports their progress.
 func (e *Node) ChangeCluster(ctx context.Context, change ClusterChange) error {
 	if e.Nodes.isRemoved() {
 		return core.Replication(new(core.Call), raftstore.ErrRemoved)
@@ -44,7 +43,7 @@ func (e *Node) ChangeCluster(ctx context.Context, change ClusterChange) error {
 		if !core.IsKey(err, wire.KeyUnavailable) && !core.IsKey(err, wire.KeyOutcomeUnknown) || time.Since(began) > leaderPatience {
 			return err
 		}
-		select { // a change that was made is made again without harm
+		select { // changes are idempotent
 		case <-time.After(discoveryPause):
 		case <-ctx.Done():
 			return err
@@ -52,7 +51,7 @@ func (e *Node) ChangeCluster(ctx context.Context, change ClusterChange) error {
 	}
 }
 
-// askLeader asks for a change. leader may be empty, and may lead no more when it is asked.
+// askLeader sends a change RPC to leader, which may be empty or stale.
 func (e *Node) askLeader(ctx context.Context, leader, of string, kind uint8, question []byte) error {
 	c := new(core.Call)
 	if leader == "" {
@@ -60,7 +59,7 @@ func (e *Node) askLeader(ctx context.Context, leader, of string, kind uint8, que
 	}
 	answer, err := e.Host.Ask(ctx, leader, kind, question)
 	if err != nil {
-		return core.Fail(c, wire.KeyUnavailable, err.Error()) // a change that was made is made again without harm
+		return core.Fail(c, wire.KeyUnavailable, err.Error()) // changes are idempotent
 	}
 	var a changeAnswer
 	if err := json.Unmarshal(answer, &a); err != nil || a.Error == nil {
@@ -69,7 +68,7 @@ func (e *Node) askLeader(ctx context.Context, leader, of string, kind uint8, que
 	return a.Error
 }
 
-// answerChange is the other side of askLeader.
+// answerChange adapts f into a handler for askLeader.
 func answerChange[T any](f func(context.Context, T) error) func(context.Context, string, []byte) ([]byte, error) {
 	return func(ctx context.Context, _ string, question []byte) ([]byte, error) {
 		var q T
@@ -132,7 +131,7 @@ func (e *Node) changeCluster(ctx context.Context, change ClusterChange) error {
 	return core.Field(c, wire.KeyInvalidPayload, "do", "is not a cluster operation: "+change.Do)
 }
 
-// changeGroup does what the leader of a group is asked for.
+// changeGroup applies a groupChange on the group's leader.
 func (e *Node) changeGroup(ctx context.Context, q groupChange) error {
 	c := new(core.Call)
 	i := slices.IndexFunc(e.Groups(), func(g core.Grouped) bool { return g.Status().Name == q.Group })
@@ -153,7 +152,7 @@ func (e *Node) changeGroup(ctx context.Context, q groupChange) error {
 	return nil
 }
 
-// eachLeader asks the leader of every group.
+// eachLeader sends q to every group's leader.
 func (e *Node) eachLeader(ctx context.Context, q groupChange) error {
 	for _, g := range e.Groups() {
 		q.Group = g.Status().Name

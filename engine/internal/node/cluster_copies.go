@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// copyRateOf is how fast nodes send snapshots and history, as an operator has said; 0 if nobody has.
+// copyRateOf returns the configured transfer rate limit, or 0 if unset.
 func copyRateOf(notes []Note) (rate int64) {
 	for _, o := range notes {
 		rate = max(rate, o.CopyRate)
@@ -29,7 +29,7 @@ func (n *Nodes) setCopyRate(ctx context.Context, bytes int64) error {
 	return n.Write(ctx, all...)
 }
 
-// copiesOf are the transfers that nodes have told of, by the names of the nodes.
+// copiesOf lists the reported transfers, using node names.
 func copiesOf(notes []Note, reports []report) (all []ClusterCopy) {
 	for i, o := range notes {
 		for _, c := range reports[i].Copies {
@@ -39,7 +39,7 @@ func copiesOf(notes []Note, reports []report) (all []ClusterCopy) {
 	return all
 }
 
-// comparedNodes is the newest that a node has made.
+// comparedNodes is a node's latest replica comparison.
 type comparedNodes struct {
 	Groups []GroupDigests `json:"groups"`
 	ReplicasCompared
@@ -67,7 +67,7 @@ func addCompared(s *ClusterStatus, notes []Note, reports []report) {
 		if at := slices.IndexFunc(newest.Groups, func(d GroupDigests) bool { return d.Group == g.Name }); at >= 0 {
 			d := &newest.Groups[at]
 			g.Compared = &ReplicasCompared{At: newest.At, Equal: d.Equal, Differ: names(odd(d)), NotCompared: names(d.NotCompared)}
-			for _, m := range g.Members { // who has come since
+			for _, m := range g.Members { // members added since
 				if !slices.ContainsFunc(d.Nodes, func(n NodeDigest) bool { return nameOf(notes, n.Node) == m.Node }) {
 					g.Compared.NotCompared = append(g.Compared.NotCompared, m.Node)
 				}

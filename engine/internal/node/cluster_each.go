@@ -7,23 +7,23 @@ import (
 	"sync"
 )
 
-// eachNode works for every node of a list in a goroutine of its own, so that nobody waits for a node that does
-// not answer. Its zero value is ready for use, by one goroutine.
+// eachNode runs one goroutine per node, so that an unresponsive node blocks no other. The zero
+// value is ready to use. It is not safe for concurrent use.
 type eachNode struct {
 	running sync.WaitGroup
 	of      map[string]*nodeWork // by the node's id
 }
 
-// nodeWork is the work for one node, as long as its note stays as it is.
+// nodeWork is one node's worker. It is replaced when the node's record changes.
 type nodeWork struct {
 	note   Note
 	cancel context.CancelFunc
 	ended  bool          // cancel was called
-	over   chan struct{} // closed when nothing is done any more
+	over   chan struct{} // closed when the worker exits
 }
 
-// list says which nodes there are from now on. Work for others ends. Where a note has changed, the new work
-// begins when the old one has ended: else a step by the old note could undo one by the new.
+// list starts and cancels workers to match the given nodes. A replacement waits for its
+// predecessor, whose stale steps could otherwise undo its own.
 func (e *eachNode) list(ctx context.Context, notes []Note, work func(context.Context, Note)) {
 	maps.DeleteFunc(e.of, func(_ string, w *nodeWork) bool {
 		if !w.ended && slices.Contains(notes, w.note) {
@@ -35,7 +35,7 @@ func (e *eachNode) list(ctx context.Context, notes []Note, work func(context.Con
 		case <-w.over:
 			return true
 		default:
-			return false // whoever works for the node next waits for it
+			return false // its successor must wait for it
 		}
 	})
 	for _, o := range notes {
@@ -61,5 +61,5 @@ func (e *eachNode) list(ctx context.Context, notes []Note, work func(context.Con
 	}
 }
 
-// wait returns when all work has ended, after the context of list has.
+// wait blocks until all workers exit. Cancel their context first.
 func (e *eachNode) wait() { e.running.Wait() }

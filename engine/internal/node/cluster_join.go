@@ -13,43 +13,42 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// discoveryQuestion is what a node asks another one, which may be of any cluster or none.
+// discoveryQuestion is sent to a node of any cluster, or of none.
 type discoveryQuestion struct {
-	// First is the address that the asker's list begins with.
+	// First is the first address in the sender's join list.
 	First string `json:"first,omitempty"`
-	// Node is the id of the asker, before it calls itself by that.
+	// Node is the sender's ID, before its handshake includes one.
 	Node string `json:"node,omitempty"`
-	// Join: the asker wants to be a member, under the address that it calls itself by.
+	// Join requests membership at the sender's advertised address.
 	Join bool `json:"join,omitempty"`
-	// NoVote: and wants no vote.
+	// NoVote requests non-voting membership.
 	NoVote bool `json:"no_vote,omitempty"`
 }
 
 type discoveryAnswer struct {
 	First string `json:"first,omitempty"`
-	// Leader is the address of the node that adds others; empty while nobody does.
+	// Leader is the catalog leader's address, if known.
 	Leader string `json:"leader,omitempty"`
-	// Twin is where another process runs under the id of the asker.
+	// Twin is the address of another process using the sender's ID.
 	Twin string `json:"twin,omitempty"`
-	// Member: the asker is one, in every group. Removed: it was one, and never will be again.
+	// Member means that the sender is in every group, and Removed that it was permanently removed.
 	Member  bool   `json:"member,omitempty"`
 	Removed bool   `json:"removed,omitempty"`
 	Nodes   []Note `json:"nodes,omitempty"`
-	// NoVote: whoever answers knows discoveryQuestion.NoVote.
+	// NoVote means that the responder supports non-voting joins.
 	NoVote bool `json:"no_vote"`
 }
 
 const (
-	// discoveryPause is between two rounds of questions.
 	discoveryPause = 500 * time.Millisecond
-	// waitToldFirst is after how long a node says what it waits for: the other nodes start within a
-	// moment. From then on the pause grows from waitTold to waitToldMost.
+	// waitToldFirst delays the first warning, since peers usually start within moments. The
+	// interval then grows from waitTold to waitToldMost.
 	waitToldFirst = 3 * time.Second
 	waitTold      = 10 * time.Second
 	waitToldMost  = 10 * time.Minute
 )
 
-// reminder says when to tell an operator again of what has not changed.
+// reminder spaces repeated warnings with exponential backoff.
 type reminder struct {
 	at    time.Time
 	pause time.Duration
@@ -64,7 +63,7 @@ func (r *reminder) due(now time.Time) bool {
 	return true
 }
 
-// NodeName begins the id of a new directory.
+// NodeName returns the prefix for a generated node ID.
 func (e *Node) NodeName() string {
 	if e.Settings.Cluster == nil {
 		return ""
@@ -72,7 +71,7 @@ func (e *Node) NodeName() string {
 	return e.Settings.Cluster.Name
 }
 
-// Entrance is how a new directory finds its cluster; nil: it begins one.
+// Entrance returns the value for raftstore.Config.Enter. Nil bootstraps a cluster.
 func (e *Node) Entrance() func() (string, bool, error) {
 	if joins := e.Settings.Membership.Joins; joins != "" {
 		return func() (string, bool, error) { return joins, true, nil }
@@ -83,20 +82,19 @@ func (e *Node) Entrance() func() (string, bool, error) {
 	return func() (string, bool, error) { return e.Nodes.enter(e.Running) }
 }
 
-// found is what one round of questions has shown.
 type found struct {
-	cluster string // that somebody belongs to
-	at      string // who said so
-	// fresh: everybody answered, has no cluster, and agrees on who begins one.
+	cluster string // an existing cluster's ID
+	at      string // the address that reported it
+	// fresh means that all nodes responded, have no cluster, and agree on which one bootstraps.
 	fresh bool
-	why   []string // not
-	// begins: this node is the first of the list.
+	why   []string // why fresh is false
+	// begins means that this node is first in the join list.
 	begins bool
 }
 
-// enter finds the cluster of a new directory, or begins one. Of several nodes that start at
-// once with one list only the first of the list may begin, and only when all others have said
-// that they are new: so there is never a second cluster, also when the first has lost its disk.
+// enter finds or bootstraps a new directory's cluster. Only the first node in the join list may
+// bootstrap, and only once all others confirm that they are new. That prevents a second cluster
+// even if the first node loses its disk.
 func (n *Nodes) enter(ctx context.Context) (cluster string, joins bool, err error) {
 	remind := reminder{at: time.Now().Add(waitToldFirst)}
 	for {
@@ -130,11 +128,11 @@ func (n *Nodes) enter(ctx context.Context) (cluster string, joins bool, err erro
 	}
 }
 
-// lookOut waits whether a node calls that knows this one as a member: then the disk of this one
-// was lost, and it must not begin a second cluster. Who leads calls all members all the time.
+// lookOut waits briefly for an existing cluster to dial this address, as leaders do continuously.
+// That would mean that this node lost its disk and must not bootstrap.
 func (n *Nodes) lookOut(ctx context.Context) error {
 	if len(n.e.Settings.Cluster.Join) > 1 {
-		return nil // the others have said that they are new
+		return nil // the others confirmed that they are new
 	}
 	select {
 	case <-time.After(cmp.Or(n.e.Settings.LookOut, lookOutTime)):
@@ -148,10 +146,10 @@ func (n *Nodes) lookOut(ctx context.Context) error {
 	return nil
 }
 
-// lookOutTime is twice what a node waits at most before it calls again.
+// lookOutTime is twice the maximum reconnect backoff.
 const lookOutTime = 2 * time.Second
 
-// first is who begins a cluster where there is none.
+// first returns the address of the node allowed to bootstrap.
 func (n *Nodes) first() string {
 	if join := n.e.Settings.Cluster.Join; len(join) > 0 {
 		return join[0]
@@ -159,7 +157,7 @@ func (n *Nodes) first() string {
 	return n.door.Address()
 }
 
-// look asks all nodes of the list.
+// look queries every node in the join list.
 func (n *Nodes) look(ctx context.Context) (f found, err error) {
 	f.fresh, f.begins = true, n.first() == n.door.Address() && !n.e.Settings.Cluster.NoVote
 	inCluster := func(r *reply) bool { return r.who.Cluster != "" }
@@ -167,7 +165,7 @@ func (n *Nodes) look(ctx context.Context) (f found, err error) {
 		switch {
 		case r.err != nil:
 			f.fresh, f.why = false, append(f.why, fmt.Sprintf("%s: %v", r.at, r.err))
-		case n.door.IsMe(r.who): // by another name of its address
+		case n.door.IsMe(r.who): // reached through an address alias
 			f.begins = f.begins || r.at == n.first() && !n.e.Settings.Cluster.NoVote
 		case r.who.Cluster != "" && f.cluster != "" && r.who.Cluster != f.cluster:
 			return f, fmt.Errorf("%s belongs to cluster %s, and %s to cluster %s: all nodes to join must be in one cluster", f.at, f.cluster, r.at, r.who.Cluster)
@@ -180,7 +178,6 @@ func (n *Nodes) look(ctx context.Context) (f found, err error) {
 	return f, nil
 }
 
-// reply is what one node answered.
 type reply struct {
 	at     string
 	who    network.Caller
@@ -188,13 +185,13 @@ type reply struct {
 	err    error
 }
 
-// askAll asks at all addresses but this node's own, at once. After an answer that is enough it waits for
-// the others only for grace: some may not be there any more.
+// askAll queries all addresses except its own concurrently. Once a reply satisfies enough, it waits
+// only grace for the rest, which may be down.
 func (n *Nodes) askAll(ctx context.Context, addresses []string, q *discoveryQuestion, grace time.Duration, enough func(*reply) bool) (replies []reply) {
 	addresses = slices.DeleteFunc(slices.Clone(addresses), func(a string) bool { return a == n.door.Address() })
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	answers := make(chan reply, len(addresses)) // a place for each: nobody may wait for the last ones
+	answers := make(chan reply, len(addresses)) // buffered, since late replies are never read
 	for _, address := range addresses {
 		go func() { answers <- n.ask(ctx, address, q) }()
 	}
@@ -233,7 +230,7 @@ func (n *Nodes) ask(ctx context.Context, address string, q *discoveryQuestion) r
 	return r
 }
 
-// answerDiscovery answers another node. The engine may still be opening.
+// answerDiscovery handles a discovery request, possibly while the engine is still opening.
 func (n *Nodes) answerDiscovery(ctx context.Context, who network.Caller, question []byte) ([]byte, error) {
 	select {
 	case <-n.listens:
@@ -260,8 +257,8 @@ func (n *Nodes) answerDiscovery(ctx context.Context, who network.Caller, questio
 	return json.Marshal(a)
 }
 
-// twin is where another process runs under the id of who asks. After a loss of power a connection
-// to a process that is no more may look alive, so that one is asked.
+// twin returns the address of another process with the caller's ID. It probes that process, since a
+// dead connection can look alive after a power loss.
 func (n *Nodes) twin(ctx context.Context, node string, who network.Caller) string {
 	at := n.door.Twin(node, who)
 	if at == "" || !n.Open.Load() {
@@ -275,8 +272,8 @@ func (n *Nodes) twin(ctx context.Context, node string, who network.Caller) strin
 	return at
 }
 
-// JoinNodes is called when the directory is open, before its groups are: they wait until the
-// leader has added this node.
+// JoinNodes starts joining the cluster. Call it after opening the directory and before its groups,
+// which wait until the leader adds this node.
 func (e *Node) JoinNodes() error {
 	if e.Settings.Membership.Network == nil {
 		return e.refuseAlone()
@@ -288,13 +285,13 @@ func (e *Node) JoinNodes() error {
 	return nil
 }
 
-// refuseForeign refuses what would do harm as soon as a group is open: a copy of a directory
-// that is in use, and one that was told to join another cluster than its own.
+// refuseForeign rejects a copy of a directory that is in use, or one configured to join a different
+// cluster. It must run before any group opens.
 func (n *Nodes) refuseForeign(ctx context.Context, self network.Self) error {
 	others := slices.DeleteFunc(slices.Clone(*n.Notes.Load()), func(o Note) bool { return o.Node == self.Node })
 	addresses := slices.Clone(n.e.Settings.Cluster.Join)
 	for _, o := range others {
-		if o.State != noteRemoved { // else another cluster may be there by now, as after a restore
+		if o.State != noteRemoved { // a removed node's address may belong to another cluster by now
 			addresses = append(addresses, o.Address)
 		}
 	}
@@ -310,7 +307,7 @@ func (n *Nodes) refuseForeign(ctx context.Context, self network.Self) error {
 			case r.err != nil || r.who.Cluster == "":
 			case r.who.Cluster == self.Cluster:
 				twin = cmp.Or(twin, r.answer.Twin)
-			case len(others) == 0: // otherwise the other one is wrong
+			case len(others) == 0: // otherwise the peer is misconfigured
 				return fmt.Errorf("%s belongs to cluster %s, and the node at %s to cluster %s: to join it, start with an empty directory; no data was changed",
 					n.e.Settings.Dir, self.Cluster, r.at, r.who.Cluster)
 			}
@@ -318,7 +315,8 @@ func (n *Nodes) refuseForeign(ctx context.Context, self network.Self) error {
 		if twin == "" {
 			return nil
 		}
-		if time.Since(began) > cmp.Or(n.e.Settings.TwinWait, twinTime) { // it has not just ended
+		// not just a process that recently exited
+		if time.Since(began) > cmp.Or(n.e.Settings.TwinWait, twinTime) {
 			return fmt.Errorf("a copy of %s is in use: node %s is running at %s. A duplicate node would vote twice; start this one with an empty directory", n.e.Settings.Dir, self.Node, twin)
 		}
 		select {
@@ -330,8 +328,8 @@ func (n *Nodes) refuseForeign(ctx context.Context, self network.Self) error {
 }
 
 const (
-	// foreignWait is for nodes that do not answer: a start goes on without them.
+	// foreignWait is how long startup waits for unresponsive nodes.
 	foreignWait = 2 * time.Second
-	// twinTime is longer than any node goes on with a connection that says nothing.
+	// twinTime outlasts the network's timeout for a silent connection.
 	twinTime = 5 * time.Second
 )

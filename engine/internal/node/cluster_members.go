@@ -13,17 +13,16 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// The catalog says which nodes there are. Whoever leads a group makes its members follow that,
-// one step after the other: so a change goes on where a node that ended has left it.
+// The catalog holds the desired membership. Each group's leader converges to it one step at a time,
+// so a new leader can resume an interrupted change.
 
 const (
-	// memberPause is between two looks at the members of a group.
 	memberPause = time.Second
-	// memberPatience is how long one node is waited for before an operator is told.
+	// memberPatience limits one step before it is reported as stuck.
 	memberPatience = 5 * time.Second
 )
 
-// MemberIn reports what a node is in a group.
+// MemberIn looks up a node's membership in g.
 func MemberIn(g core.Grouped, node string) (is raftstore.Member, found bool) {
 	all := g.Members().All
 	if i := slices.IndexFunc(all, func(m raftstore.Member) bool { return m.Node == node }); i >= 0 {
@@ -49,22 +48,22 @@ func (n *Nodes) isInShards(node string) bool {
 	})
 }
 
-// Admit writes a node into the catalog, if this one leads that, and reports whether it has its
-// place in every group already.
+// Admit records a node in the catalog if this node is its leader, and reports whether the node has
+// joined every group.
 func (n *Nodes) Admit(ctx context.Context, who Note) (member bool, err error) {
 	if n.e.CatLog.Leader() != n.e.Host.NodeID() {
 		return false, nil
 	}
 	all := n.Listed()
 	if !slices.ContainsFunc(all, func(o Note) bool { return o.Node == n.e.Host.NodeID() }) && who.Node != n.e.Host.NodeID() {
-		return false, nil // what is listed before this node itself would pass for a node of a former cluster
+		return false, nil // a list without this node would look like a former cluster's
 	}
 	n.heard(who.Node, all)
 	named := slices.IndexFunc(all, func(o Note) bool { return o.Name == who.Name && o.Node != who.Node && o.State != noteRemoved })
 	known := slices.IndexFunc(all, func(o Note) bool { return o.Node == who.Node })
 	switch {
 	case known >= 0 && (all[known].State == noteLeaving || all[known].State == noteGone):
-		return false, nil // it is a member until every group has let it go
+		return false, nil // still being removed
 	case known >= 0 && all[known].State == noteRemoved:
 		err = errRemoved
 	case named >= 0 && known < 0 && n.makesWay(all[named]):
@@ -101,7 +100,7 @@ func (n *Nodes) Admit(ctx context.Context, who Note) (member bool, err error) {
 	return n.hasPlace(Note{Node: who.Node, NoVote: who.NoVote}), nil
 }
 
-// heard notes that a node asks for its place.
+// heard records the time of a join request.
 func (n *Nodes) heard(node string, listed []Note) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -111,12 +110,12 @@ func (n *Nodes) heard(node string, listed []Note) {
 	n.asked[node] = time.Now()
 }
 
-// follow keeps the file and the network's addresses as the catalog has them. While this node
-// leads the catalog, it also finishes there what the groups have done.
+// follow syncs the nodes file and peer addresses with the catalog. On the catalog leader it also
+// records completed membership changes.
 func (n *Nodes) follow(ctx context.Context) {
 	self := n.e.ownNote()
 	var again retry
-	left := false                    // and was told so
+	left := false                    // already logged
 	silent := map[string]time.Time{} // see forgetSilent
 	n.repeat(ctx, func() {
 		leads := n.e.CatLog.Leader() == self.Node
@@ -145,14 +144,14 @@ func (n *Nodes) follow(ctx context.Context) {
 	})
 }
 
-// hasLeft reports that an operator has taken this node out of the cluster, for good.
+// hasLeft reports whether this node is being or has been permanently removed.
 func (n *Nodes) hasLeft() bool {
 	return slices.ContainsFunc(n.Listed(), func(o Note) bool {
 		return o.Node == n.e.Host.NodeID() && (o.State == noteLeaving || o.State == noteRemoved)
 	})
 }
 
-// ownNote is this node, also where it is no cluster.
+// ownNote describes this node, even if standalone.
 func (e *Node) ownNote() Note {
 	self := Note{Node: e.Host.NodeID(), Name: e.Host.NodeID()}
 	if e.Nodes != nil && e.Nodes.door.TCP != nil {
@@ -161,14 +160,14 @@ func (e *Node) ownNote() Note {
 	return self
 }
 
-// areFormer reports that these are nodes of the cluster that a backup was made of. This one is alone.
+// areFormer reports whether the records belong to the cluster that this single node was restored
+// from.
 func (n *Nodes) areFormer(notes []Note) bool {
 	self := n.e.Host.NodeID()
 	return len(n.e.CatLog.Members().All) <= 1 && !slices.ContainsFunc(notes, func(o Note) bool { return o.Node == self })
 }
 
-// forgetFormer takes nodes out of the catalog that were in a backup: a restored directory is a
-// new node, and the only one.
+// forgetFormer marks nodes inherited from a backup as removed.
 func (n *Nodes) forgetFormer(ctx context.Context) error {
 	all := n.Listed()
 	if !n.areFormer(all) {
@@ -201,8 +200,8 @@ func (n *Nodes) repeat(ctx context.Context, f func()) {
 	}
 }
 
-// finish notes in the catalog what the groups have done. What goes wrong with one node does not
-// hold up the others.
+// finish records completed membership changes in the catalog. One node's failure does not block the
+// others.
 func (n *Nodes) finish(ctx context.Context) error {
 	var errs []error
 	all := n.present()
@@ -227,20 +226,21 @@ func (n *Nodes) finish(ctx context.Context) error {
 			err = n.Write(ctx, changed...)
 		}
 		if err == nil {
-			break // the list is another one now, which rings for the next look
+			break // the list changed, which triggers another pass
 		}
 		errs = append(errs, err)
 	}
 	return errors.Join(errs...)
 }
 
-// converge makes the members of a group those of the catalog, while this node leads it.
+// converge reconciles g's members with the catalog while this node leads g.
 func (n *Nodes) converge(ctx context.Context, g core.Grouped) {
 	var each eachNode
 	defer each.wait()
 	n.repeat(ctx, func() {
 		var all []Note
-		if g.Leader() == n.e.Host.NodeID() && !n.areFormer(n.Listed()) { // those are another cluster, which may be alive
+		// former nodes may still run as another cluster
+		if g.Leader() == n.e.Host.NodeID() && !n.areFormer(n.Listed()) {
 			all = n.present()
 			all = append(all, strays(g.Members().All, all)...)
 		}
@@ -248,9 +248,9 @@ func (n *Nodes) converge(ctx context.Context, g core.Grouped) {
 	})
 }
 
-// place brings one node to where its note has it in a group, and keeps it there.
+// place keeps one node's membership in g in line with its record.
 func (n *Nodes) place(ctx context.Context, g core.Grouped, o Note) {
-	defer n.note(g.Status().Name, o, nil) // whoever leads next knows better
+	defer n.note(g.Status().Name, o, nil) // the next leader reports its own errors
 	var again retry
 	n.repeat(ctx, func() {
 		if !again.due() {
@@ -261,7 +261,7 @@ func (n *Nodes) place(ctx context.Context, g core.Grouped, o Note) {
 		cancel()
 		again.note(err)
 		if errors.Is(err, errNoVote) && o.Replaces == "" {
-			err = nil // it is what was wanted
+			err = nil // intentionally non-voting
 		}
 		if ctx.Err() == nil {
 			n.note(g.Status().Name, o, err)
@@ -269,7 +269,8 @@ func (n *Nodes) place(ctx context.Context, g core.Grouped, o Note) {
 	})
 }
 
-// step brings a node one group further: it learns first, and votes when it has caught up.
+// step moves a node toward its desired membership in g. It joins as a learner and is promoted once
+// caught up.
 func (n *Nodes) step(ctx context.Context, g core.Grouped, o Note) error {
 	is, in := MemberIn(g, o.Node)
 	leaves := o.State == noteLeaving || o.State == noteGone
@@ -279,7 +280,7 @@ func (n *Nodes) step(ctx context.Context, g core.Grouped, o Note) error {
 	switch {
 	case leaves && in:
 		if g == core.Grouped(n.e.CatLog) && n.isInShards(o.Node) {
-			return nil // until then it hears from the catalog what to do with the groups that it leads
+			return nil // leave the catalog last, so the node can still learn to transfer leadership
 		}
 		return g.Remove(ctx, o.Node, 0)
 	case leaves || is.Voter && o.Replaces == "" || takenBy(n.present(), o.Node):
@@ -305,13 +306,12 @@ func (n *Nodes) step(ctx context.Context, g core.Grouped, o Note) error {
 	return err
 }
 
-// takenBy reports whether another node takes the place of one, which gets no vote any more.
+// takenBy reports whether another node is replacing node.
 func takenBy(notes []Note, node string) bool {
 	return slices.ContainsFunc(notes, func(o Note) bool { return o.Replaces == node && o.Node != node && o.State != noteLeaving })
 }
 
-// mayVote returns why a node may not. One that has just begun to learn is still opening, and
-// answers a little later.
+// mayVote checks that a learner may be promoted, retrying while it is still starting.
 func (n *Nodes) mayVote(ctx context.Context, g core.Grouped, o Note) error {
 	if o.NoVote {
 		return whyNoVote(o, "", nil)

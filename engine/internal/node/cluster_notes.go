@@ -18,32 +18,31 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Note is a node as the catalog, the file of known nodes and other nodes have it.
+// Note describes a node in the catalog, the nodes file and discovery responses.
 type Note struct {
 	Node    string `json:"node"` // its id
 	Name    string `json:"name"`
 	Address string `json:"address,omitempty"`
 	// State is one of the constants below.
 	State string `json:"state,omitempty"`
-	// Replaces is the id of the node that leaves when this one is a member.
+	// Replaces is the ID of the node to remove once this one is a member.
 	Replaces string `json:"replaces,omitempty"`
-	// CopyRate is raftstore.Host.SetCopyRate's, the same for all; 0 for the usual one.
+	// CopyRate is the cluster-wide transfer rate limit; 0 means the default.
 	CopyRate int64 `json:"copy_rate,omitempty"`
-	// NoVote: see Cluster. It needs noVoteVersion.
+	// NoVote mirrors Cluster.NoVote and requires noVoteVersion.
 	NoVote bool `json:"no_vote,omitempty"`
 }
 
 const (
 	noteDrained = "drained"
 	noteLeaving = "leaving"
-	// noteRemoved stays, so that the node does not come back with an old directory.
+	// noteRemoved is a tombstone that keeps the node's old directory from rejoining.
 	noteRemoved = "removed"
-	// noteGone is a node without a vote that has stopped, or is silent: it leaves, and may come again.
+	// noteGone marks a stopped or unreachable non-voter, which is removed but may rejoin.
 	noteGone = "gone"
 )
 
-// nodesFile has the nodes that this one has known, so that a restart finds them. The catalog,
-// which has them too, cannot be read before.
+// nodesFile caches peer addresses for startup, when the catalog is not yet readable.
 const nodesFile = "nodes.json"
 
 func (n *Nodes) path() string {
@@ -66,7 +65,7 @@ func (n *Nodes) load() (notes []Note, err error) {
 	return notes, nil
 }
 
-// noted is a node with the document that it is in.
+// noted pairs a node's record with its catalog document.
 type noted struct {
 	Note
 	in *catalog.Document
@@ -85,7 +84,7 @@ func (n *Nodes) documents() (all []noted) {
 	return all
 }
 
-// Listed are the nodes that the catalog has, those that were removed too.
+// Listed returns all nodes in the catalog, including removed ones.
 func (n *Nodes) Listed() (notes []Note) {
 	for _, o := range n.documents() {
 		notes = append(notes, o.Note)
@@ -93,7 +92,7 @@ func (n *Nodes) Listed() (notes []Note) {
 	return notes
 }
 
-// present are the nodes that were not removed.
+// present returns the nodes that have not been removed.
 func (n *Nodes) present() []Note {
 	if n == nil {
 		return nil
@@ -101,7 +100,7 @@ func (n *Nodes) present() []Note {
 	return slices.DeleteFunc(n.Listed(), func(o Note) bool { return o.State == noteRemoved })
 }
 
-// others are the nodes that this one knows, without itself and those that were removed.
+// others returns the cached peers that have not been removed.
 func (n *Nodes) others() []Note {
 	return slices.DeleteFunc(slices.Clone(*n.Notes.Load()), func(o Note) bool { return o.Node == n.e.Host.NodeID() || o.State == noteRemoved })
 }
@@ -114,8 +113,7 @@ func (n *Nodes) Named(name string) (Note, bool) {
 	return Note{}, false
 }
 
-// Write puts nodes into the catalog, all or none, each over what is there of its id. A name that
-// one of them gives up is free for the next.
+// Write atomically upserts nodes by ID. A name released by one is available to the next.
 func (n *Nodes) Write(ctx context.Context, notes ...Note) error {
 	projects := n.e.Catalog.View().Projects()
 	if len(projects) == 0 {
@@ -125,7 +123,7 @@ func (n *Nodes) Write(ctx context.Context, notes ...Note) error {
 	rate := copyRateOf(n.present())
 	for _, o := range notes {
 		if o.CopyRate == 0 {
-			o.CopyRate = rate // a new node has that of the others
+			o.CopyRate = rate // inherit the cluster's rate
 		}
 		d := catalog.DocumentEntry{Kind: catalog.DocumentNode, Key: o.Name}
 		if i := slices.IndexFunc(all, func(was noted) bool { return was.Node == o.Node }); i >= 0 {
@@ -143,9 +141,9 @@ func (n *Nodes) Write(ctx context.Context, notes ...Note) error {
 func (n *Nodes) Change(ctx context.Context, b catalog.Body) error {
 	_, err := n.e.Change(ctx, catalog.Header{NotAfter: n.e.NotAfter()}, b)
 	if r := (*core.Refusal)(nil); err != nil && (!errors.As(err, &r) || r.Outcome == coupon.Reevaluate) {
-		err = core.Replication(new(core.Call), err) // whoever asked asks again
+		err = core.Replication(new(core.Call), err) // the caller retries
 	}
-	if core.IsDuplicate(err) { // until listOnce has come by
+	if core.IsDuplicate(err) { // until listOnce repairs it
 		err = core.Fail(new(core.Call), wire.KeyUnavailable, "The node list is being updated")
 	}
 	if err != nil {
@@ -160,7 +158,7 @@ func (n *Nodes) mark(ctx context.Context, o Note, state string) error {
 	return n.Write(ctx, o)
 }
 
-// strike deletes the note of a node, which may come again.
+// strike deletes a node's record without a tombstone, so it may rejoin.
 func (n *Nodes) strike(ctx context.Context, node string) error {
 	for _, o := range n.documents() {
 		if o.Node != node {
@@ -173,14 +171,14 @@ func (n *Nodes) strike(ctx context.Context, node string) error {
 	return nil
 }
 
-// listOnce takes out the second document of a node. Versions before this one could make it, when a
-// node was replaced by itself: no change of that node was possible any more.
+// listOnce deletes duplicate node documents, which block changes to that node. Older versions
+// created them when a node replaced itself.
 func (n *Nodes) listOnce(ctx context.Context) error {
 	first := map[string]noted{}
 	for _, o := range n.documents() {
 		was, twice := first[o.Node]
 		if !twice || o.Name != o.Node {
-			first[o.Node] = o // the one with a name for people stays
+			first[o.Node] = o // keep the one with a readable name
 		} else {
 			was = o
 		}
@@ -194,7 +192,7 @@ func (n *Nodes) listOnce(ctx context.Context) error {
 	return nil
 }
 
-// adopt makes what the catalog says the truth of the file and of the network.
+// adopt applies the catalog's node list to the network and the nodes file.
 func (n *Nodes) adopt(notes []Note) {
 	if n.door.TCP != nil {
 		for _, o := range *n.Notes.Load() {
@@ -218,13 +216,13 @@ func (n *Nodes) adopt(notes []Note) {
 	n.Notes.Store(&notes)
 }
 
-// hasOthers reports whether this node has known another one that may still be there. It may be
-// asked before the directory is open.
+// hasOthers reports whether any known peer has not been removed. It works before the directory is
+// open.
 func (n *Nodes) hasOthers() bool {
 	return slices.ContainsFunc(*n.Notes.Load(), func(o Note) bool { return o.Name != n.e.Settings.Cluster.Name && o.State != noteRemoved })
 }
 
-// waiterLife is how long a node that asks no more counts as waiting.
+// waiterLife is how long a rejected node is listed after its last request.
 const waiterLife = 10 * time.Second
 
 type waiter struct {
@@ -233,7 +231,7 @@ type waiter struct {
 	noVote bool
 }
 
-// refuse keeps a node that was refused, for operators. Who was at its address before is gone.
+// refuse records a rejected join for operators, replacing any earlier one from the same address.
 func (n *Nodes) refuse(who Note, why error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -245,17 +243,16 @@ func (n *Nodes) refuse(who Note, why error) {
 	}
 }
 
-// letIn forgets that a node was refused.
 func (n *Nodes) letIn(node string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	delete(n.waiting, node)
 }
 
-// waitersMax bounds them (P10).
+// waitersMax limits the recorded rejections (P10).
 const waitersMax = 64
 
-// told is what this node knows of the trouble of others.
+// told returns convergence errors by node ID, and rejected joins.
 func (n *Nodes) told() (trouble map[string]string, waiting []WaitingNode) {
 	if n == nil {
 		return nil, nil
@@ -279,7 +276,7 @@ func (n *Nodes) told() (trouble map[string]string, waiting []WaitingNode) {
 	return trouble, waiting
 }
 
-// readable is an error in one line, with names in place of ids.
+// readable formats err on one line, replacing node IDs with names.
 func (n *Nodes) readable(err error) string {
 	text := strings.ReplaceAll(err.Error(), "\n", "; ")
 	if n == nil {
@@ -291,10 +288,9 @@ func (n *Nodes) readable(err error) string {
 	return text
 }
 
-// placeIn is one node in one group.
 type placeIn struct{ group, node string }
 
-// note keeps why a node does not get further in a group, and logs what is new.
+// note sets or clears a node's convergence error in a group, logging new errors.
 func (n *Nodes) note(group string, o Note, err error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

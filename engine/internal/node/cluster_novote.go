@@ -15,29 +15,30 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// A node that was started with Cluster.NoVote gets everything and never votes. No majority counts it, so nothing is at
-// risk when it goes: it comes and goes without an operator.
+// A node started with Cluster.NoVote replicates everything but never counts toward quorum, so it
+// joins and leaves without an operator:
 //
-//	it stops                          it says so (SignOff), and its note becomes noteGone
-//	nobody reaches it for forgetTime  its note becomes noteGone, too (forgetSilent)
-//	every group has let it go         its note is deleted (finish)
-//	it runs again, or still           it asks for its place, and gets it (watchPlace, Admit)
+//   - On shutdown (SignOff), or when unreachable for forgetTime (forgetSilent), it is marked
+//     noteGone.
+//   - Once every group has removed it, its record is deleted (Nodes.finish).
+//   - If it is running, it rejoins (watchPlace, Admit).
 
 const (
-	// noVoteVersion is the first active version whose nodes all know Note.NoVote. Others would give the node a vote.
+	// noVoteVersion is the first active version that supports non-voters. Older nodes would promote
+	// them.
 	noVoteVersion = catalog.OrdersVersion
-	// forgetTime is longer than a restart takes, and short for whoever looks at the list.
+	// forgetTime outlasts a restart but keeps the node list current.
 	forgetTime = time.Minute
-	// silentTime is how long a node may say nothing and count as there: several heartbeats.
+	// silentTime is the silence after which a node counts as unreachable: several heartbeats.
 	silentTime = 3 * time.Second
-	// signOffWait bounds how long a node that stops waits until the others know.
+	// signOffWait limits the time spent announcing a shutdown.
 	signOffWait = 2 * time.Second
 )
 
-// errNoVote: a node stays without a vote, as somebody wanted it.
+// errNoVote means that a node intentionally remains a non-voter.
 var errNoVote = errors.New("it gets all data and no vote")
 
-// whyNoVote is why a node that is a learner in a group of these members stays one; nil if it is to vote.
+// whyNoVote returns the reason a learner should not be promoted, or nil.
 func whyNoVote(o Note, lacks string, members []raftstore.Member) error {
 	voters := 0
 	for _, m := range members {
@@ -64,7 +65,7 @@ func (n *Nodes) votes(node string) bool {
 	})
 }
 
-// hasPlace reports whether a node is in every group what it is to be.
+// hasPlace reports whether a node has its intended role in every group.
 func (n *Nodes) hasPlace(o Note) bool {
 	return !slices.ContainsFunc(n.e.Groups(), func(g core.Grouped) bool {
 		m, in := MemberIn(g, o.Node)
@@ -72,23 +73,23 @@ func (n *Nodes) hasPlace(o Note) bool {
 	})
 }
 
-// isSilent reports whether a node has not answered this one, which leads the catalog, for a moment.
+// isSilent reports whether a node is unreachable. It is valid only on the catalog leader.
 func (n *Nodes) isSilent(node string) bool {
 	n.mu.Lock()
-	asked := time.Since(n.asked[node]) < silentTime // it begins to join
+	asked := time.Since(n.asked[node]) < silentTime // still joining
 	n.mu.Unlock()
 	return !asked && !slices.ContainsFunc(n.e.CatLog.Status().Members, func(m raftstore.MemberStatus) bool {
 		return m.Node == node && m.Silent < silentTime
 	})
 }
 
-// makesWay reports whether a node may be forgotten for another one with its name: it never voted, and does not run.
+// makesWay reports whether old is an unreachable non-voter, whose name a new node may take.
 func (n *Nodes) makesWay(old Note) bool {
 	return old.NoVote && !n.votes(old.Node) && n.isSilent(old.Node)
 }
 
-// forgetSilent lets go of nodes without a vote that have been silent for long. since is when each of them was first
-// found so, by this leader.
+// forgetSilent removes non-voters that stay unreachable. since tracks when this leader first saw
+// each go silent.
 func (n *Nodes) forgetSilent(ctx context.Context, since map[string]time.Time) error {
 	var errs []error
 	for _, o := range n.present() {
@@ -111,8 +112,8 @@ func (n *Nodes) forgetSilent(ctx context.Context, since map[string]time.Time) er
 	return errors.Join(errs...)
 }
 
-// strays are learners of a group that the catalog lists no more: it let a node go while another one, which leads the
-// group, was still letting it in. One that runs asks for its place again.
+// strays returns learners missing from the catalog, left when a removal raced with a group leader's
+// add. Running ones rejoin.
 func strays(members []raftstore.Member, listed []Note) (gone []Note) {
 	for _, m := range members {
 		if !m.Voter && !slices.ContainsFunc(listed, func(o Note) bool { return o.Node == m.Node }) {
@@ -122,15 +123,15 @@ func strays(members []raftstore.Member, listed []Note) (gone []Note) {
 	return gone
 }
 
-// clusterSignOff is ClusterChange.Do of a node without a vote that stops. Node is its id.
+// clusterSignOff is the ClusterChange.Do sent by a stopping non-voter, with its ID in Node.
 const clusterSignOff = "sign-off"
 
-// SignOff tells the others that this node stops, if it has no vote. Whoever does not hear of it finds out by itself.
+// SignOff announces a non-voter's shutdown, best effort.
 func (e *Node) SignOff() {
 	if e.Settings.Cluster == nil || !e.Settings.Cluster.NoVote || e.Nodes == nil || !e.Nodes.Open.Load() || e.Host.Status().Failed {
 		return
 	}
-	e.Leaving.Store(true) // watchPlace asks for no place any more
+	e.Leaving.Store(true) // stops watchPlace from rejoining
 	ctx, cancel := context.WithTimeout(e.Running, signOffWait)
 	defer cancel()
 	question, err := json.Marshal(ClusterChange{Do: clusterSignOff, Node: e.Host.NodeID()})
@@ -142,7 +143,7 @@ func (e *Node) SignOff() {
 	}
 }
 
-// signedOff is SignOff at who leads the catalog.
+// signedOff handles SignOff on the catalog leader.
 func (n *Nodes) signedOff(ctx context.Context, node string) error {
 	all := n.present()
 	i := slices.IndexFunc(all, func(o Note) bool { return o.Node == node && o.NoVote })
@@ -152,7 +153,7 @@ func (n *Nodes) signedOff(ctx context.Context, node string) error {
 	return n.mark(ctx, all[i], noteGone)
 }
 
-// mayJoin returns why a node that wants no vote cannot come yet.
+// mayJoin rejects a non-voter until the cluster supports them.
 func (n *Nodes) mayJoin(ctx context.Context, who Note) error {
 	if !who.NoVote {
 		return nil
@@ -164,7 +165,7 @@ func (n *Nodes) mayJoin(ctx context.Context, who Note) error {
 	return err
 }
 
-// knowsNoVote asks whether a node can let this one in without a vote. An older one would read the question as one for a vote.
+// knowsNoVote checks that the peer supports non-voting joins. An older one would add a voter.
 func (n *Nodes) knowsNoVote(ctx context.Context, address string) error {
 	r := n.ask(ctx, address, &discoveryQuestion{First: n.first()})
 	if r.err == nil && !r.answer.NoVote {
@@ -173,7 +174,7 @@ func (n *Nodes) knowsNoVote(ctx context.Context, address string) error {
 	return r.err
 }
 
-// withoutVote says in a status why a node has no vote, and nothing of one that votes or is to.
+// withoutVote explains why a node is a non-voter, or returns "" for a current or future voter.
 func withoutVote(o Note, lacks string, groups []core.Grouped) string {
 	for _, g := range groups {
 		m, in := MemberIn(g, o.Node)

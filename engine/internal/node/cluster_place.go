@@ -12,10 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// How a node gets its place in the cluster, and gets it again.
-
-// keepPlace asks the leader to add this node, and tells it a new address, until that is done. Then it
-// looks whether the node is removed.
+// keepPlace requests membership, with this node's current address, until it is granted. It then
+// watches for removal.
 func (n *Nodes) keepPlace(ctx context.Context) {
 	remind, refused := reminder{at: time.Now().Add(waitToldFirst)}, false
 	leader := ""
@@ -34,7 +32,7 @@ func (n *Nodes) keepPlace(ctx context.Context) {
 			n.e.waits("cluster membership: " + n.readable(err))
 		}
 		if is := errors.Is(err, network.ErrRefused); is && !refused || err != nil && remind.due(time.Now()) {
-			refused = is // the reason for it is told at once
+			refused = is // log the first rejection immediately
 			n.e.Log.Warn("this node is not a cluster member yet", "error", strings.ReplaceAll(err.Error(), "\n", "; "))
 		}
 		select {
@@ -45,8 +43,8 @@ func (n *Nodes) keepPlace(ctx context.Context) {
 	}
 }
 
-// askPlace asks whether this node is a member: the leader, or everybody where that is not known. any
-// is false where there is nobody to ask.
+// askPlace sends a join request to the leader or, if that is unknown, to all peers. any is false if
+// there are none.
 func (n *Nodes) askPlace(ctx context.Context, leader string) (answer discoveryAnswer, any bool, err error) {
 	addresses := slices.Clone(n.e.Settings.Cluster.Join)
 	for _, o := range n.others() {
@@ -56,7 +54,7 @@ func (n *Nodes) askPlace(ctx context.Context, leader string) (answer discoveryAn
 		addresses = []string{leader}
 	}
 	slices.Sort(addresses)
-	knows := func(r *reply) bool { // this node's place, or who does
+	knows := func(r *reply) bool { // the reply has this node's status or the leader
 		return r.err == nil && r.who.Cluster == n.e.Host.ClusterID() && (r.answer.Member || r.answer.Removed || r.answer.Leader != "")
 	}
 	replies := ofCluster(n.e.Host.ClusterID(), n.askAll(ctx, slices.Compact(addresses), &discoveryQuestion{First: n.first(), Join: true, NoVote: n.e.Settings.Cluster.NoVote}, 0, knows))
@@ -76,13 +74,13 @@ func (n *Nodes) askPlace(ctx context.Context, leader string) (answer discoveryAn
 	return answer, len(replies) > 0, errors.Join(errs...)
 }
 
-// ofCluster leaves out what nodes of other clusters say. They know neither who leads this one nor who is its member.
+// ofCluster drops replies from other clusters.
 func ofCluster(id string, replies []reply) []reply {
 	return slices.DeleteFunc(replies, func(r reply) bool { return r.err == nil && r.who.Cluster != "" && r.who.Cluster != id })
 }
 
-// meet notes where a node is that says so itself. It counts while nobody leads, for then all of them may have moved
-// at once, and what the catalog says is where they were.
+// meet adopts a peer's self-reported address while there is no leader. All nodes may have moved at
+// once, making the catalog stale.
 func (n *Nodes) meet(who network.Caller) {
 	led := n.catalogOpen.Load() && n.e.CatLog.Leader() != ""
 	if !led && who.Node != "" && who.Address != "" && who.Cluster == n.e.Host.ClusterID() && who.Node != n.e.Host.NodeID() {
@@ -90,7 +88,7 @@ func (n *Nodes) meet(who network.Caller) {
 	}
 }
 
-// learn notes where nodes are that this one did not know. What the catalog says counts more.
+// learn adds the addresses of unknown nodes. The catalog takes precedence.
 func (n *Nodes) learn(notes []Note) {
 	for _, o := range notes {
 		known := slices.ContainsFunc(*n.Notes.Load(), func(k Note) bool { return k.Node == o.Node })

@@ -8,16 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// A node that was removed hears nothing of the others any more, as one that is cut off for a while.
-// Only the leader of the catalog can tell it which of the two it is.
+// To a node, removal looks like a partition. Only the catalog leader can distinguish them.
 
-// errRemoved is what a node is told that asks with the directory of one that was removed.
 var errRemoved = errors.New("this directory was removed from the cluster: to join again, start with an empty one")
 
 const removedReason = "removed from the cluster: stop this node; to join again it needs an empty directory"
 
-// watchPlace asks for this node's place again while it may have lost that: an operator removes it, or
-// it hears of no leader. One without a vote gets it again.
+// watchPlace re-requests membership whenever this node is being removed or has no leader. A
+// non-voter is readmitted.
 func (n *Nodes) watchPlace(ctx context.Context) {
 	ctx, end := context.WithCancel(ctx)
 	defer end()
@@ -26,7 +24,7 @@ func (n *Nodes) watchPlace(ctx context.Context) {
 		if n.e.Leaving.Load() || !n.mayBeRemoved() {
 			return
 		}
-		answer, _, _ := n.askPlace(ctx, leader) // who does not answer is asked again
+		answer, _, _ := n.askPlace(ctx, leader) // retried on the next pass
 		if leader = answer.Leader; answer.Removed {
 			n.leave()
 			end()
@@ -38,7 +36,7 @@ func (n *Nodes) mayBeRemoved() bool {
 	return !n.Open.Load() || n.hasLeft() || slices.ContainsFunc(n.e.Groups(), func(g core.Grouped) bool { return g.Leader() == "" })
 }
 
-// leave ends what waits for the other nodes, and the start of a node that has not opened yet.
+// leave fails operations that wait for peers, and aborts an unfinished startup.
 func (n *Nodes) leave() {
 	n.removed.Store(true)
 	n.e.Host.Leave()
@@ -51,8 +49,8 @@ func (n *Nodes) leave() {
 
 func (n *Nodes) isRemoved() bool { return n != nil && n.removed.Load() }
 
-// StartError is why a start has failed; nil where it has not. It is asked after open is set, so that
-// either leave or Open sees what the other one has done.
+// StartError returns errRemoved if this node was removed, and err otherwise. Call it after setting
+// Open, so that either leave or startup sees the other's write.
 func (n *Nodes) StartError(err error) error {
 	if n.isRemoved() {
 		return errRemoved

@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// replace lets another node take the place of one. It may have the same name, if it waits to
-// join: then the old one's disk is lost.
+// replace replaces old with the named node. A waiting node may reuse old's name, as after a lost
+// disk.
 func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name string) error {
 	c := new(core.Call)
 	runs := slices.ContainsFunc(s.Nodes, func(o ClusterNode) bool { return o.ID == old.Node && o.Reached })
@@ -26,9 +26,9 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 		return notReady("Two nodes named %s are running, and the one at %s is a member. Give the new one another name", name, old.Address)
 	case waits:
 		by = Note{Node: w.ID, Name: name, Address: w.Address, NoVote: w.noVote}
-	case listed && by.Node != old.Node: // it has joined by itself
+	case listed && by.Node != old.Node: // already joined
 	case listed && old.Replaces != "" && n.answers(ctx, old.Node, old.Address):
-		return nil // it was let in, and goes on
+		return nil // replacement in progress
 	case listed && runs && n.replaced(name, name):
 		return nil
 	case listed && runs:
@@ -40,7 +40,7 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 		return notReady("Node %s cannot replace %s because it has no vote: restart it without --no-vote, then retry", name, old.Name)
 	}
 	by.Replaces = old.Node
-	if old.Replaces != "" && old.Replaces != by.Node { // it was lost before it had the place, which is still to be taken
+	if old.Replaces != "" && old.Replaces != by.Node { // old was itself an unfinished replacement
 		by.Replaces, old.Replaces, old.State = old.Replaces, "", noteLeaving
 	}
 	if old.Name == name {
@@ -67,17 +67,17 @@ func (n *Nodes) returnToService(ctx context.Context, o Note) error {
 	return n.Write(ctx, changed...)
 }
 
-// replaced reports whether a node has the place of one that is gone: then there is nothing to do.
+// replaced reports whether the replacement is already complete.
 func (n *Nodes) replaced(old, name string) bool {
 	by, ok := n.Named(name)
 	return ok && n.IsMember(by.Node) && slices.ContainsFunc(n.Listed(), func(o Note) bool {
-		end := strings.LastIndexByte(o.Node, '-') // an id begins with the first name
+		end := strings.LastIndexByte(o.Node, '-') // an ID starts with the node's original name
 		return o.State == noteRemoved && end > 0 && o.Node[:end] == old
 	})
 }
 
-// waiter returns the node that wants to join under a name, and runs. One that is in the list has
-// been let in, or was removed.
+// waiter returns a running node that is waiting to join under name. It skips nodes already admitted
+// or removed.
 func (n *Nodes) waiter(ctx context.Context, name string) (waiter, bool) {
 	n.mu.Lock()
 	var all []waiter
@@ -97,8 +97,8 @@ func (n *Nodes) waiter(ctx context.Context, name string) (waiter, bool) {
 	return waiter{}, false
 }
 
-// answers reports whether a node runs, be it a member or not. Another directory may be started
-// at its address.
+// answers reports whether a node, member or not, is running. It checks the ID, since addresses can
+// be reused.
 func (n *Nodes) answers(ctx context.Context, node, address string) bool {
 	if n.door.TCP == nil {
 		_, err := n.e.reportOf(ctx, node)
@@ -110,14 +110,14 @@ func (n *Nodes) answers(ctx context.Context, node, address string) bool {
 }
 
 const (
-	// retryPauseMin and retryPauseMax are between two attempts at what goes wrong in the
-	// background. An operator who has mended the cause waits no longer than the second.
+	// retryPauseMin and retryPauseMax bound background retries, and thus the delay after an
+	// operator's fix.
 	retryPauseMin = 250 * time.Millisecond
 	retryPauseMax = 15 * time.Second
 )
 
-// retry says when to try again what went wrong. Each refused attempt is an entry of the log, and
-// so a reason to look again: without a pause there would be hundreds a second.
+// retry implements exponential backoff. Each rejected attempt is a log entry that triggers another,
+// so without it there would be hundreds per second.
 type retry struct {
 	pause time.Duration
 	next  time.Time

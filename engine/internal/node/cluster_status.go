@@ -14,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// report is what a node says of itself.
+// report is a node's self-reported status.
 type report struct {
 	Version       string        `json:"version"`
 	Supports      uint32        `json:"supports"`
@@ -24,14 +24,14 @@ type report struct {
 	Refuses       string        `json:"refuses,omitempty"`
 	BackupFails   bool          `json:"backup_fails,omitempty"`
 	Groups        []groupReport `json:"groups"`
-	// CertificateEnds is the certificate's for other nodes.
+	// CertificateEnds is the cluster certificate's expiry.
 	CertificateEnds *time.Time `json:"certificate_ends,omitempty"`
-	// Lacks is why it should not vote.
+	// Lacks is the reason the node should not vote.
 	Lacks string `json:"lacks,omitempty"`
-	// Copies are on their way from here, and Compared is what this node knows of all replicas.
+	// Copies lists outbound transfers, and Compared is the latest replica comparison.
 	Copies   []raftstore.Copying `json:"copies,omitempty"`
 	Compared *comparedNodes      `json:"compared,omitempty"`
-	// Trouble and Waiting are what the leader of the catalog knows of others, by id.
+	// Trouble (by node ID) and Waiting are reported by leaders.
 	Trouble map[string]string `json:"trouble,omitempty"`
 	Waiting []WaitingNode     `json:"waiting,omitempty"`
 }
@@ -47,13 +47,12 @@ type groupReport struct {
 }
 
 const (
-	// reportWait is for a node that does not answer.
 	reportWait = 2 * time.Second
-	// replicaLagMax is how far behind a replica counts as current, in entries.
+	// replicaLagMax is the lag, in entries, that still counts as current.
 	replicaLagMax = 64
 )
 
-// report answers AskReport.
+// report handles the status RPC.
 func (e *Node) report(context.Context, string, []byte) ([]byte, error) {
 	r := report{Version: e.Settings.Version, Supports: e.Settings.Supports, DiskFreeBytes: e.Disk.Free.Load(), Lacks: e.lacksMemory(e.MemoryBudget())}
 	r.Ready, r.Reasons = e.Ready()
@@ -73,7 +72,7 @@ func (e *Node) report(context.Context, string, []byte) ([]byte, error) {
 	return json.Marshal(r)
 }
 
-// away says why an operator wants no requests to come here.
+// away returns membership-related reasons why this node is not ready.
 func (n *Nodes) away() []string {
 	if n == nil {
 		return nil
@@ -92,7 +91,6 @@ func (n *Nodes) away() []string {
 	return nil
 }
 
-// reportOf asks a node for its report.
 func (e *Node) reportOf(ctx context.Context, node string) (r report, err error) {
 	ctx, cancel := context.WithTimeout(ctx, reportWait)
 	defer cancel()
@@ -103,10 +101,10 @@ func (e *Node) reportOf(ctx context.Context, node string) (r report, err error) 
 	return r, err
 }
 
-// ClusterStatus asks all nodes how they are. One that does not answer is not Reached.
+// ClusterStatus queries all nodes. Reached is false for those that do not respond.
 func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 	notes := e.Nodes.present()
-	if e.Nodes.isRemoved() { // the list here is that of before
+	if e.Nodes.isRemoved() { // the local list is stale
 		notes = slices.DeleteFunc(notes, func(o Note) bool { return o.Node == e.Host.NodeID() })
 	}
 	if len(notes) == 0 || e.Nodes.areFormer(notes) {
@@ -154,7 +152,7 @@ func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 	return s, nil
 }
 
-// whySilent says in words for people why a node has not said how it is.
+// whySilent explains a failed status RPC to operators.
 func (n *Nodes) whySilent(err error) string {
 	switch text := n.readable(err); {
 	case strings.Contains(text, raftstore.Starting):
@@ -179,8 +177,7 @@ func nameOf(notes []Note, node string) string {
 	return node
 }
 
-// summed is one group, from what all nodes say of it. asked are the members as this node knows
-// them; a leader knows better.
+// summed merges all nodes' reports on a group. The leader's member list overrides the local one.
 func summed(name string, asked []raftstore.Member, notes []Note, reports []report, errs []error) ClusterGroup {
 	out := ClusterGroup{Name: name}
 	of := map[string]groupReport{}
@@ -191,7 +188,7 @@ func summed(name string, asked []raftstore.Member, notes []Note, reports []repor
 				continue
 			}
 			of[o.Node] = g
-			if g.Leads && g.Term >= leads.Term { // a leader that is cut off leads an older term
+			if g.Leads && g.Term >= leads.Term { // a partitioned leader has an older term
 				leads, out.Leader, asked = g, o.Name, g.Members
 			}
 		}
@@ -206,7 +203,7 @@ func summed(name string, asked []raftstore.Member, notes []Note, reports []repor
 	return out
 }
 
-// stateOf is what a node does. stays: it is to have no vote. taken: another one gets its place.
+// stateOf derives a node's displayed state.
 func (s *ClusterStatus) stateOf(o Note, stays, taken bool) string {
 	votes, leads := true, false
 	for _, g := range s.Groups {

@@ -10,9 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Whether the cluster goes on without one of its nodes.
-
-// SafeToStop returns an error if a group could not go on while a node is stopped.
+// SafeToStop returns an error if stopping node would cost any group its quorum.
 func (e *Node) SafeToStop(ctx context.Context, node string) error {
 	s, err := e.ClusterStatus(ctx)
 	if err != nil {
@@ -24,8 +22,8 @@ func (e *Node) SafeToStop(ctx context.Context, node string) error {
 	return Without(&s, node, false)
 }
 
-// Without returns why the cluster would stand still without a node. One that is removed does
-// not count among the voters any more.
+// Without returns an error if the cluster could not accept writes without node. A removed node no
+// longer counts as a voter.
 func Without(s *ClusterStatus, node string, removed bool) error {
 	for i := range s.Groups {
 		g, l := &s.Groups[i], leftIn(s, &s.Groups[i], node, removed)
@@ -47,11 +45,11 @@ func Without(s *ClusterStatus, node string, removed bool) error {
 	return nil
 }
 
-// left is what a group has without a node.
+// left counts a group's voters, excluding one node.
 type left struct {
 	voters, current, room int
-	missing, full         []string // voters that are not current, and those of the others whose disk is nearly full
-	stands                bool     // changes are refused with the node, too: to remove it makes nothing worse
+	missing, full         []string // lagging voters, and current ones low on disk
+	stands                bool     // writes are already rejected, so removal makes nothing worse
 }
 
 func leftIn(s *ClusterStatus, g *ClusterGroup, node string, removed bool) (l left) {

@@ -8,11 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/machine"
 )
 
-// Config is what a node goes by, beside its clock and its log. Config says what the fields with
-// the same name mean.
+// Config configures a Node. engine.Config documents the shared fields.
 type Config struct {
 	Dir     string
-	FS      vfs.FS // the machine's, also for what is not in Dir
+	FS      vfs.FS // also used outside Dir
 	Version string
 	Cluster *Cluster
 	Backup  BackupConfig
@@ -23,21 +22,22 @@ type Config struct {
 
 	EndRecovery, Reconcile, AcceptDataLoss bool
 
-	// Memory is what the process may take.
+	// Memory is the process's memory limit.
 	Memory machine.Memory
-	// BudgetFollows: nobody gave MemoryBudgetBytes.
+	// BudgetFollows means that MemoryBudgetBytes was derived from Memory.
 	BudgetFollows bool
-	// LookOut, TwinWait and ForgetTime are a test's, or lookOutTime, twinTime and forgetTime.
+	// Test overrides for lookOutTime, twinTime and forgetTime.
 	LookOut, TwinWait, ForgetTime time.Duration
-	// Supports is the newest version of the log that this node follows.
+	// Supports is the highest log version this node supports.
 	Supports uint32
-	// Logs is how many a new directory gets; 0 for one. More is for tests of those that older releases made.
+	// Logs is the number of logs in a new directory; 0 means one. Tests use more to mimic older
+	// releases.
 	Logs int
-	// MemoryShards is shard.Config's Shards; tests, which open many directories at once, have one.
+	// MemoryShards sets shard.Config.Shards. Tests use one, since they open many directories.
 	MemoryShards int
 	// ArchiveAboveBytes is for tests; see core.Core.
 	ArchiveAboveBytes int64
-	// Membership is a test's, or made of Cluster.
+	// Membership is derived from Cluster, unless a test sets it.
 	Membership Membership
 }
 

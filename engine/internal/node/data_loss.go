@@ -8,19 +8,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A disk that has lost what was acknowledged is refused, whatever it still has. Its
-// operator may have a backup, and may know from his orders what is missing; that is the
-// same work as after a restore, so a directory that is opened without the rest is in
-// recovery too: it gives out no id that was lost, and changes nothing before he says so.
+// A disk that lost acknowledged writes is rejected by default. If the operator accepts the loss,
+// the directory enters recovery mode as after a restore: it reissues no lost IDs, and stays
+// read-only while missing orders are reconciled.
 
-// LossAccepter is nil where the caller has not asked to go on.
+// LossAccepter returns raftstore.Config.AcceptLoss, or nil unless AcceptDataLoss is set.
 func (e *Node) LossAccepter() func(until int64) error {
 	if !e.Settings.AcceptDataLoss {
 		return nil
 	}
 	return func(until int64) error {
 		if e.Recovery != nil {
-			return nil // of an earlier instant
+			return nil // keep the earlier restore point
 		}
 		info := &BackupInfo{Dir: e.Settings.Dir, At: wire.Time(until)}
 		if err := writeJSON(e.Settings.FS, e.Settings.Dir, recoveryFile, info); err != nil {
@@ -32,8 +31,8 @@ func (e *Node) LossAccepter() func(until int64) error {
 	}
 }
 
-// restoredTo is the instant of a directory in recovery. Of one that has lost all that it had,
-// or that an older version has accepted, it is not known.
+// restoredTo formats the restore point, which is unknown after a total loss or one accepted by an
+// older version.
 func (i *BackupInfo) restoredTo() string {
 	if i.At == 0 {
 		return "an unknown time"
@@ -41,8 +40,7 @@ func (i *BackupInfo) restoredTo() string {
 	return i.At.String()
 }
 
-// WithRemedy says what to do where nothing but the operator can help. Whoever does the
-// first loses the least.
+// WithRemedy adds recovery instructions to a data loss error, least lossy option first.
 func (e *Node) WithRemedy(err error) error {
 	if !errors.Is(err, raftstore.ErrLost) && !errors.Is(err, raftstore.ErrRolledBack) {
 		return err

@@ -16,29 +16,28 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// All replicas of a group hold the same at one entry of its log. Nothing repairs one that does
-// not, and it would answer wrongly where others answer rightly. So the leader has all nodes sum
-// up what they hold now and then, and an operator may ask for that.
+// All replicas must have identical state at a given log index. Divergence is not repaired
+// automatically, so the leader compares checksums periodically and on request.
 
-// GroupDigests compares what the nodes hold of one group.
+// GroupDigests compares a group's state across nodes.
 type GroupDigests struct {
 	Group string `json:"group"`
 	Index uint64 `json:"index"` // of the entry at which they were compared
-	// Equal: all nodes that have answered have one digest. False if none has.
+	// Equal is true if at least one node responded and all digests match.
 	Equal bool `json:"equal"`
-	// NotCompared are the nodes that have not answered: nothing is known of what they hold.
+	// NotCompared lists the nodes that did not respond.
 	NotCompared []string     `json:"not_compared,omitempty"`
 	Nodes       []NodeDigest `json:"nodes"`
 }
 
-// NodeDigest is what one node says.
+// NodeDigest is one node's state checksum.
 type NodeDigest struct {
 	Node   string `json:"node"`
 	Digest string `json:"digest,omitempty"`
 	Error  string `json:"error,omitempty"` // why there is none
 }
 
-// digestQuestion is asked with AskMarkDigest, without an index, and with AskDigest.
+// digestQuestion is the body of both digest RPCs. Marking ignores Index.
 type digestQuestion struct {
 	Group int    `json:"group"` // the catalog, then the shards
 	Index uint64 `json:"index,omitempty"`
@@ -51,14 +50,13 @@ type replica interface {
 }
 
 const (
-	// digestsEvery is how often the leader compares: each time costs a second of one
-	// processor for ten million codes.
+	// digestsEvery is the comparison interval. Each costs one CPU second per ten million codes.
 	digestsEvery = time.Hour
-	// digestsFirst is for a node that has begun to lead: the one before has told nobody what it saw.
+	// digestsFirst is short because a new leader does not inherit earlier results.
 	digestsFirst = time.Minute
-	// digestWait is for a node that has to catch up, and sums up a large state.
+	// digestWait allows a node to catch up and hash a large state.
 	digestWait = time.Minute
-	// digestTries is how often a group is compared where a node was busy with a snapshot.
+	// digestTries limits attempts when a node is busy with a snapshot.
 	digestTries = 3
 )
 
@@ -73,11 +71,11 @@ func (e *Node) replicaOf(group int) (replica, string, error) {
 	return nil, "", fmt.Errorf("no group %d", group)
 }
 
-// AnswerDigests is called when all groups are open.
+// AnswerDigests registers the digest RPC handlers. All groups must be open.
 func (e *Node) AnswerDigests() {
 	for group := range len(e.Shards) + 1 {
 		if _, name, err := e.replicaOf(group); err == nil {
-			e.Counters.differing.WithLabelValues(name) // a series from the start
+			e.Counters.differing.WithLabelValues(name) // export the series from the start
 		}
 	}
 	answer := func(kind uint8, f func(ctx context.Context, g replica, index uint64) (any, error)) {
@@ -104,7 +102,7 @@ func (e *Node) AnswerDigests() {
 	})
 }
 
-// Digests compares what all nodes hold, group by group.
+// Digests compares each group's state checksum across all nodes.
 func (e *Node) Digests(ctx context.Context) ([]GroupDigests, error) {
 	ctx, cancel := context.WithTimeout(ctx, digestWait)
 	defer cancel()
@@ -126,7 +124,7 @@ func (e *Node) Digests(ctx context.Context) ([]GroupDigests, error) {
 	return all, nil
 }
 
-// busy reports that a node has not answered because it had other things to do.
+// busy reports whether any node skipped the digest.
 func (d *GroupDigests) busy() bool {
 	return slices.ContainsFunc(d.Nodes, func(n NodeDigest) bool { return strings.Contains(n.Error, raftstore.ErrNoDigest.Error()) })
 }
@@ -161,7 +159,7 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 	return d, nil
 }
 
-// judge says what the answers mean. A node that is down has no fault in its memory or disk.
+// judge sets Equal and NotCompared. An unreachable node does not count as divergent.
 func judge(d *GroupDigests) {
 	for _, n := range d.Nodes {
 		if n.Error != "" {
@@ -183,8 +181,7 @@ func (e *Node) askFor(ctx context.Context, node string, kind uint8, question, an
 	return json.Unmarshal(said, answer)
 }
 
-// differ counts the nodes that hold something else than most do. One that has not answered
-// does not count: others tell of that.
+// differ counts responding nodes that differ from the most common digest.
 func differ(d *GroupDigests) int {
 	count, said, most := map[string]int{}, 0, 0
 	for _, n := range d.Nodes {
@@ -197,7 +194,7 @@ func differ(d *GroupDigests) int {
 	return said - most
 }
 
-// odd are the nodes that it may be. Of two that differ it is both: nobody knows which one is right.
+// odd returns the nodes that may have diverged. If no two agree, all are suspect.
 func odd(d *GroupDigests) (nodes []string) {
 	count, most := map[string]int{}, 0
 	for _, n := range d.Nodes {
@@ -214,7 +211,7 @@ func odd(d *GroupDigests) (nodes []string) {
 	return nodes
 }
 
-// CompareNodes is the leader's work.
+// CompareNodes periodically compares replicas. It runs on the leader.
 func (e *Node) CompareNodes(ctx context.Context) {
 	t := time.NewTimer(digestsFirst)
 	defer t.Stop()

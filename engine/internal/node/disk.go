@@ -17,12 +17,11 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// A disk that is nearly full costs changes and nothing else. Below the watermark nobody
-// is promised anything that has to be written; what writes much asks for room first, so
-// that it does not take the watermark; and a part of it is held by a file for the log,
-// which has to be written whatever happens, and to be opened by the next start.
+// A nearly full disk affects only writes, which are rejected below the watermark. Large writers
+// check for space first so that they do not cross it. A reserve file holds part of the watermark so
+// that the log can always be written and reopened.
 
-// diskWatch looks at the free space once in a while.
+// diskWatch polls free disk space.
 type diskWatch struct {
 	Room *diskspace.Disk
 	Mark uint64
@@ -30,17 +29,16 @@ type diskWatch struct {
 	said loglimit.Lines
 	Low  atomic.Bool
 	Free atomic.Uint64
-	// LowForJobs: redemptions go on, and jobs wait.
+	// LowForJobs pauses jobs while redemptions continue.
 	LowForJobs atomic.Bool
-	// Known: free was read at least once.
+	// Known means that Free has been read at least once.
 	Known atomic.Bool
-	gone  atomic.Bool // the data directory: see WatchDisk
-	// Scarce: half of the watermark is gone. What can be built again waits.
+	gone  atomic.Bool // the data directory vanished; see WatchDisk
+	// Scarce means that less than half the watermark is free. Rebuildable data is not written.
 	Scarce atomic.Bool
 }
 
-// diskLookEvery is far below the time in which a full rate of redemptions writes
-// the watermark's worth of log.
+// diskLookEvery is far less than the time needed to consume the watermark at peak load.
 const diskLookEvery = time.Second
 
 // reserveFile holds a part of the watermark for the log.
@@ -77,9 +75,8 @@ func (d *diskWatch) Look() {
 	}
 }
 
-// IsFull reports that changes are refused for want of room. Whichever node of a cluster is asked, all
-// write the change: so it counts whether those that have room are enough to go on when the disks of the
-// others are full to the end.
+// IsFull reports whether writes are rejected for lack of disk space. In a cluster that depends on
+// whether the nodes with space form a quorum.
 func (e *Node) IsFull() bool {
 	if c := e.Stamper.Compared.Load(); c != nil {
 		return c.full
@@ -95,10 +92,10 @@ func (e *Node) IsFullForJobs() bool {
 	return e.Disk.LowForJobs.Load()
 }
 
-// goesOnWith reports whether the nodes with room are more than half of the voters. low says which have none.
+// goesOnWith reports whether the nodes that are not low form a majority of voters.
 func (e *Node) goesOnWith(all []clockOf, low func(*clockOf) bool) bool {
 	if !e.Nodes.catalogOpen.Load() {
-		return true // nobody asks for a change yet
+		return true // no writes are served yet
 	}
 	missing := NewMajority(e.CatLog.Members().All)
 	for i := range all {
@@ -109,9 +106,9 @@ func (e *Node) goesOnWith(all []clockOf, low func(*clockOf) bool) bool {
 	return missing.None()
 }
 
-// WatchDisk looks at the free space, and at the data directory. Once that is gone, open files take all that is written to them for a
-// long time, and nobody will ever read it. So the node refuses every change. It does not end: a supervisor would start it again, as a
-// new shop on an empty disk.
+// WatchDisk monitors free space and the data directory. If the directory vanishes, writes to open
+// files would succeed but be lost, so the node rejects all writes. It does not exit, because a
+// supervisor would restart it on an empty disk.
 func (e *Node) WatchDisk(ctx context.Context) {
 	e.Disk.watch(ctx, func() {
 		_, err := e.Settings.FS.Stat(e.Settings.FS.PathJoin(e.Settings.Dir, ReplicaDir))
@@ -144,7 +141,7 @@ func (d *diskWatch) watch(ctx context.Context, look func()) {
 	}
 }
 
-// tidy is called when the directory is locked, and nothing of it is open yet.
+// tidy cleans up after the directory is locked and before it is opened.
 func (e *Node) tidy() error {
 	e.Log.Info("starting", "version", e.Settings.Version, "data", e.Settings.Dir)
 	err := e.removeUnfinished()
@@ -152,8 +149,8 @@ func (e *Node) tidy() error {
 	return err
 }
 
-// removeUnfinished removes what a crash has left of writing files under another name.
-// On a full disk the log could not be opened beside an upload of a gigabyte.
+// removeUnfinished removes temporary files left by a crash, which could keep the log from opening
+// on a full disk.
 func (e *Node) removeUnfinished() error {
 	join := e.Settings.FS.PathJoin
 	dirs := []string{join(e.Settings.Dir, SpoolDir)}
@@ -183,8 +180,8 @@ func (e *Node) removeUnfinished() error {
 	return nil
 }
 
-// askForBackup asks for the room of a backup in dir, which is there. Another disk than
-// the data's has no watermark: it may be filled.
+// askForBackup requests space for a backup in the existing directory dir. Only the data disk has a
+// watermark.
 func (e *Node) askForBackup(dir string) (*diskspace.Use, error) {
 	status := e.CatLog.Status()
 	bytes := snapshotAndLog(&status)
@@ -206,7 +203,7 @@ func (e *Node) askForBackup(dir string) (*diskspace.Use, error) {
 	return diskspace.New(e.Settings.FS, dir, 0, "").Ask(bytes)
 }
 
-// snapshotAndLog is how large the next snapshot of a group may be.
+// snapshotAndLog estimates the size of a group's next snapshot.
 func snapshotAndLog(s *raftstore.GroupStatus) int64 {
 	bytes := s.LogBytes
 	if len(s.Snapshots) > 0 {
@@ -215,8 +212,7 @@ func snapshotAndLog(s *raftstore.GroupStatus) int64 {
 	return bytes
 }
 
-// giveRoomBack removes a backup that found no room: what there is of it is no backup,
-// and in everybody's way.
+// giveRoomBack removes a partial backup if err means that the disk is full.
 func (e *Node) giveRoomBack(dir string, err error) error {
 	if !diskspace.IsFull(err) || objects.IsBucket(dir) {
 		return err

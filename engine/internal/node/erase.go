@@ -15,29 +15,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Forgetting a customer destroys the key of the profile in the state. The log, the
-// kept snapshots and the file that the next snapshot is written over still hold it: when
-// each file has been written anew none does, since the log is truncated to the older
-// snapshot, and then its files are cleared of what was removed. The eraser does so, some time
-// after the last forgetting, so that many cost what one costs. The catalog's files have the
-// addresses of mails, and are written anew likewise.
+// Erasing a customer destroys the profile's key in memory, but the log, the retained snapshots and
+// the spare still contain it. The eraser rewrites every snapshot file, which truncates the log, and
+// then purges the log's files. It waits briefly to batch erasures. The catalog's files contain
+// email addresses and are purged the same way.
 //
-// Nothing is remembered of what is owed: it follows from the newest forgetting and
-// the older snapshot, so a start finds what the process before it did not come to.
-//
-// Every node does this for its own files, and keeps its own list of erasures: what was
-// deleted at another one it finds in the journal.
+// Pending work is derived from the latest erasure and the oldest snapshot, so it survives restarts.
+// Each node purges its own files and maintains its own erasure list from the journal.
 
 const (
-	// eraseAfter is how long erasures are gathered.
+	// eraseAfter is the batching delay.
 	eraseAfter = 10 * time.Second
-	// eraseLookEvery is how often a node looks for what was deleted at others, and for old mails.
+	// eraseLookEvery is how often to check for erasures made through other nodes, and for old
+	// emails.
 	eraseLookEvery = 10 * time.Second
 )
 
-// OwesErasure reports whether the key of a customer who was forgotten may still be
-// in a snapshot or the log. A snapshot whose replicated time is past the forgetting
-// was made after it; one of the same instant may not have been.
+// OwesErasure reports whether a snapshot or the log may still contain an erased customer's key. A
+// snapshot with the same timestamp as the erasure may predate it.
 func OwesErasure(g *core.ShardGroup) bool {
 	n := g.State.ForgottenCount()
 	if n == 0 {
@@ -47,7 +42,7 @@ func OwesErasure(g *core.ShardGroup) bool {
 	return !ok || reachesBack(g.Log.Status(), newest.Stamp)
 }
 
-// reachesBack reports whether the log or a snapshot may hold what was so at an instant.
+// reachesBack reports whether the log or a snapshot may contain state from stamp or earlier.
 func reachesBack(s raftstore.GroupStatus, stamp int64) bool {
 	if len(s.Snapshots) == 0 {
 		return true
@@ -57,7 +52,6 @@ func reachesBack(s raftstore.GroupStatus, stamp int64) bool {
 		s.Spare.Bytes > 0 && s.Spare.Stamp <= stamp
 }
 
-// forgottenCount is how many customers were ever forgotten.
 func (e *Node) forgottenCount() (n int64) {
 	for _, g := range e.Shards {
 		n += int64(g.State.ForgottenCount())
@@ -72,8 +66,7 @@ func (e *Node) EraseSoon() {
 	}
 }
 
-// DriveErasures makes the snapshots that erasures need, those owed from before the
-// start too.
+// DriveErasures purges erased data, including work left from before startup, until ctx is done.
 func (e *Node) DriveErasures(ctx context.Context) {
 	e.EraseSoon()
 	look := time.NewTicker(eraseLookEvery)
@@ -99,12 +92,12 @@ func (e *Node) DriveErasures(ctx context.Context) {
 	}
 }
 
-// WaitsForOperator reports a restored directory, which changes nothing by itself.
+// WaitsForOperator reports whether recovery mode suspends automatic writes.
 func (e *Node) WaitsForOperator() bool {
 	return e.Settings.Reconcile || e.Recovery != nil && !e.Settings.EndRecovery
 }
 
-// OwesAnything reports that the list of erasures or the snapshots are behind.
+// OwesAnything reports whether the erasure list or a purge is pending.
 func (e *Node) OwesAnything() bool {
 	for _, g := range e.Shards {
 		if OwesErasure(g) {
@@ -114,9 +107,8 @@ func (e *Node) OwesAnything() bool {
 	return e.owesMails() || e.logErased.Load() != e.forgottenCount() || !e.Erasures.has(e.Shards, e.allEnded())
 }
 
-// PayErasures makes what is owed now. What fails is tried again. It sees to the
-// list as well: who was forgotten without an answer, since the caller had left,
-// was forgotten nevertheless.
+// PayErasures runs pending purges and schedules retries. It also updates the erasure list, since an
+// erasure can commit after its caller has gone.
 func (e *Node) PayErasures(ctx context.Context) {
 	if err := errors.Join(e.Erasures.CatchUp(e.Shards), e.Erasures.end(e.allEnded())); err != nil && ctx.Err() == nil {
 		e.Log.Error("an erased customer or revoked key is not on the erasure list yet", "error", err)
@@ -140,7 +132,7 @@ func (e *Node) PayErasures(ctx context.Context) {
 			failed = true
 		}
 	}
-	// A start finds nobody's written down, and does it again: the process before it may have ended here.
+	// logErased starts at zero, so a restart repeats a possibly interrupted purge.
 	if failed || ctx.Err() != nil || !mailed && e.logErased.Load() == forgotten {
 		return
 	}
@@ -152,7 +144,7 @@ func (e *Node) PayErasures(ctx context.Context) {
 	e.logErased.Store(forgotten)
 }
 
-// logEraseWait is much longer than it takes to write the log anew.
+// logEraseWait is far longer than rewriting the log takes.
 const logEraseWait = 5 * time.Minute
 
 func (e *Node) eraseLog(ctx context.Context) error {
@@ -161,27 +153,27 @@ func (e *Node) eraseLog(ctx context.Context) error {
 	return e.Host.EraseLog(ctx)
 }
 
-// EraseTraces makes snapshots until no file is left of those that were there.
+// EraseTraces replaces all of a shard's snapshot files.
 func (e *Node) EraseTraces(ctx context.Context, g *core.ShardGroup) error {
 	return e.renewSnapshots(ctx, g.Log, uint16(g.Index), func() error {
 		c := core.Call{}
-		q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // raises nothing
+		q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // no-op
 		cmd := shard.AppendFence(e.Command(&c, shard.KindFence, core.FirstSlot(g.Index, len(e.Shards)), core.Identity{}, 0), &q)
 		_, err := e.Propose(ctx, g, cmd)
 		return err
 	})
 }
 
-// logFiles is a group of the log, whatever it is about.
+// logFiles is the non-generic part of raftstore.Group needed for purging.
 type logFiles interface {
 	Status() raftstore.GroupStatus
 	Applied() uint64
 	Snapshot(ctx context.Context) (raftstore.SnapshotInfo, error)
 }
 
-// renewSnapshots writes as many snapshots as there are files, each after an entry that moves replicated time: a snapshot of
-// an unchanged state is the one that is there already, and a snapshot says by its time what is in it. The log is short then,
-// so the other nodes and the backup must have it first.
+// renewSnapshots overwrites every snapshot file. Before each snapshot, move appends an entry, which
+// forces a new snapshot with a later timestamp. Peers and the backup must catch up first, because
+// the log is then truncated.
 func (e *Node) renewSnapshots(ctx context.Context, log logFiles, index uint16, move func() error) error {
 	for range raftstore.SnapshotFiles {
 		if err := move(); err != nil {
@@ -198,11 +190,11 @@ func (e *Node) renewSnapshots(ctx context.Context, log logFiles, index uint16, m
 	return nil
 }
 
-// othersWait is how long a node that answers may take to apply what this one has.
+// othersWait is how long a reachable peer may take to catch up.
 const othersWait = 30 * time.Second
 
-// awaitOthers waits until every node that answers has applied the log of a shard, or of the catalog, up to an entry. One
-// that has not when the entry is gone needs a snapshot, for which it has to start again.
+// awaitOthers waits until every reachable peer has applied a group's log up to applied. One that
+// misses truncated entries needs a snapshot and a restart.
 func (e *Node) awaitOthers(ctx context.Context, index uint16, applied uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, othersWait)
 	defer cancel()
@@ -213,7 +205,7 @@ func (e *Node) awaitOthers(ctx context.Context, index uint16, applied uint64) er
 			end()
 			r := binread.New(b)
 			if has := r.U64(); err != nil || has >= applied {
-				break // who does not answer is away
+				break // skip unreachable nodes
 			}
 			select {
 			case <-time.After(ReadAgain):
@@ -225,8 +217,8 @@ func (e *Node) awaitOthers(ctx context.Context, index uint16, applied uint64) er
 	return nil
 }
 
-// awaitBackup waits until the backup that this node keeps has what is in the log now: else it would have to begin anew. One
-// that cannot be written keeps nobody waiting.
+// awaitBackup waits for the continuous backup to catch up, so that truncation leaves no gap. It
+// does not wait for a failing backup.
 func (e *Node) awaitBackup(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, othersWait)
 	defer cancel()
@@ -242,10 +234,10 @@ func (e *Node) awaitBackup(ctx context.Context) {
 	}
 }
 
-// catalogIndex stands for the catalog where nodes ask for a shard. Version 1.1.0 does not know it, and refuses.
+// catalogIndex denotes the catalog in place of a shard index. Version 1.1.0 rejects it.
 const catalogIndex = 1<<16 - 1
 
-// answerApplied answers awaitOthers.
+// answerApplied handles the RPC from awaitOthers.
 func (e *Node) answerApplied(_ context.Context, _ string, question []byte) ([]byte, error) {
 	if len(question) > 2 && binary.LittleEndian.Uint16(question) == catalogIndex {
 		return binary.LittleEndian.AppendUint64(nil, e.CatLog.Applied()), nil
@@ -257,10 +249,11 @@ func (e *Node) answerApplied(_ context.Context, _ string, question []byte) ([]by
 	return binary.LittleEndian.AppendUint64(nil, g.Log.Applied()), nil
 }
 
-// mailTraces is for how long the files of the catalog go back where mails are sent.
+// mailTraces is how long the catalog's files may retain sent emails.
 const mailTraces = 24 * time.Hour
 
-// owesMails reports whether the catalog's files hold a mail to somebody who was forgotten since, or one that went long ago.
+// owesMails reports whether the catalog's files may contain an old email, or one to an erased
+// customer.
 func (e *Node) owesMails() bool {
 	if e.WaitsForOperator() {
 		return false
@@ -279,7 +272,7 @@ func (e *Node) owesMails() bool {
 	return since > 0 && reachesBack(e.CatLog.Status(), since)
 }
 
-// eraseMails writes the catalog's files anew.
+// eraseMails replaces all of the catalog's snapshot files.
 func (e *Node) eraseMails(ctx context.Context) error {
 	return e.renewSnapshots(ctx, e.CatLog, catalogIndex, func() error {
 		nothing := &catalog.FenceDone{Fence: catalog.Fence{Scope: catalog.ProjectFence, Ordinal: 1, Index: 1}}

@@ -19,40 +19,36 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// The list of erasures names every customer who was ever forgotten: ids that mean
-// nobody, and no personal data. A backup holds the keys of customers who were
-// forgotten after it was made; whoever restores it brings the newest list along,
-// and the customers on it are forgotten again before anything is read.
+// The erasure list holds the opaque ID of every erased customer, and no personal data. Backups
+// contain the keys of customers erased later, so a restore reapplies the latest list before
+// serving.
 //
-// The log goes first: a customer is on the list once the forgetting is committed,
-// and before it is acknowledged. A crash between the two is mended by the next
-// start, which adds what the journals know and the list does not. The other way
-// round the list would hold customers whom nobody has forgotten.
+// An entry is appended after its erasure commits and before it is acknowledged; startup repairs a
+// crash in between from the journals. The reverse order could list customers that were never
+// erased.
 //
-// The file is append-only, little-endian, so that it can be copied at any time:
+// The file is little endian and append-only, so it can be copied at any time:
 //
-//	"SCER" | version u16 | 0 u16 | tag of the cluster 16 bytes
+//	"SCER" | version u16 | 0 u16 | cluster tag 16 bytes
 //	per customer: sequence u64 | slot u16 | before u16 | stamp i64 | CRC-32C of these u32
 //
-// before is how many customers the same append wrote before this one. An append
-// begins when the one before it is durable: a hole with sound customers behind it is
-// a torn append if theirs began at or before it, and else damage. A file that is
-// written whole has 0 throughout.
+// before is the entry's position within its append, and is always 0 in a rewritten file. Each
+// append is synced before the next, so a hole followed by valid entries is a torn write if their
+// append began at or before it, and corruption otherwise.
 //
-// It needs no compaction: a customer is on it once, and what it takes, 24 bytes,
-// is a tenth of what the tombstone takes in memory for as long (P10).
+// No compaction is needed: each customer takes 24 bytes, a tenth of their in-memory tombstone
+// (P10).
 const (
 	erasuresFile       = "erasures"
 	erasuresMagic      = "SCER"
 	erasuresVersion    = 2
-	erasuresFirst      = 1 // without keys; written anew at a start
+	erasuresFirst      = 1 // has no API keys; rewritten at startup
 	erasureHeaderBytes = 24
 	erasureBytes       = 24
-	// erasuresMax bounds the list, its file to 400 MB and the copy that a start or
-	// a restore holds for a moment to as much. The tombstones of so many customers
-	// take 4 GiB of the memory budget.
+	// erasuresMax limits the file, and its in-memory copy during startup or restore, to 400 MB.
+	// That many tombstones take 4 GiB of the memory budget.
 	erasuresMax = 1 << 24
-	// erasureAppendMax bounds one append to what before counts.
+	// erasureAppendMax keeps the before field within 16 bits.
 	erasureAppendMax = 1 << 16
 )
 
@@ -63,7 +59,7 @@ var (
 	errErasuresClosed  = errors.New("the erasure list is closed")
 )
 
-// ErasureTag says which cluster's ids a list holds.
+// ErasureTag identifies the cluster that a list belongs to.
 func ErasureTag(s *coupon.Secret) coupon.Hash { return s.KeyHash([]byte("scrip/1/erasures")) }
 
 func appendErasureHeader(dst []byte, tag coupon.Hash) []byte {
@@ -80,7 +76,7 @@ func appendErasure(dst []byte, f shard.Forgotten, before int) []byte {
 	return le.AppendUint32(dst, crc32c.Sum(dst[at:]))
 }
 
-// EncodeErasures is a whole file.
+// EncodeErasures encodes a complete file.
 func EncodeErasures(tag coupon.Hash, list []shard.Forgotten) []byte {
 	b := appendErasureHeader(make([]byte, 0, erasureHeaderBytes+len(list)*erasureBytes), tag)
 	for _, f := range list {
@@ -89,10 +85,8 @@ func EncodeErasures(tag coupon.Hash, list []shard.Forgotten) []byte {
 	return b
 }
 
-// decodeErasures reads a file. An end that does not verify is an append that a
-// crash has torn, or one under way while the file was copied, and was never
-// acknowledged: it is left out, and torn is set. Damage before sound entries is
-// an error.
+// decodeErasures decodes a file. An invalid tail is an unacknowledged append, torn by a crash or a
+// concurrent copy; it is dropped and torn is set. Earlier damage is an error.
 func decodeErasures(b []byte, tag coupon.Hash) (list []shard.Forgotten, torn bool, err error) {
 	le := binary.LittleEndian
 	if len(b) < erasureHeaderBytes || string(b[:4]) != erasuresMagic || le.Uint16(b[6:]) != 0 ||
@@ -114,7 +108,7 @@ func decodeErasures(b []byte, tag coupon.Hash) (list []shard.Forgotten, torn boo
 		case !ok:
 			torn = true
 		case len(list) < i && i-before <= len(list):
-			// of the append that has the hole
+			// part of the torn append
 		case len(list) < i:
 			return nil, false, fmt.Errorf("%w: entry %d", errErasuresDamaged, len(list)+1)
 		default:
@@ -132,7 +126,7 @@ func decodeErasure(b []byte) (f shard.Forgotten, before int, ok bool) {
 	return f, int(le.Uint16(b[10:])), ok && (isErasure(f) || f.ID.Slot >= endedSecretSlot)
 }
 
-// mergeErasures is every customer of the lists once, in order of time.
+// mergeErasures returns the union of the lists in time order.
 func mergeErasures(lists ...[]shard.Forgotten) []shard.Forgotten {
 	all := slices.Concat(lists...)
 	slices.SortFunc(all, func(a, b shard.Forgotten) int {
@@ -143,8 +137,8 @@ func mergeErasures(lists ...[]shard.Forgotten) []shard.Forgotten {
 	return all
 }
 
-// ReadErasures reads a list; a file that is not there is an empty one. One of an older
-// version is whole and has to be written anew before anything is added, as a torn one.
+// ReadErasures reads a list, treating a missing file as empty. It also sets torn for an older
+// format, which must be rewritten before appending.
 func ReadErasures(fsys vfs.FS, path string, tag coupon.Hash) (list []shard.Forgotten, torn bool, err error) {
 	b, err := durable.ReadFile(fsys, path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -160,8 +154,7 @@ func ReadErasures(fsys vfs.FS, path string, tag coupon.Hash) (list []shard.Forgo
 	return list, torn, nil
 }
 
-// erasureList is the list of an open data directory. After an error it says
-// nothing more: what the file holds then is for the next start to find out.
+// erasureList is an open erasure list. Errors are sticky until the next startup.
 type erasureList struct {
 	fs  vfs.FS
 	dir string
@@ -170,14 +163,13 @@ type erasureList struct {
 	mu    sync.Mutex         // guards what follows, and orders the writes
 	file  vfs.File           // nil before the first erasure
 	count int                // entries of the file
-	seen  []uint32           // of each shard's forgettings, those that are in the file
+	seen  []uint32           // erasures already written, per shard
 	ended map[coupon.ID]bool // keys and secrets that are in the file
 	err   error
 }
 
-// CatchUp brings what the shards have forgotten into the file, durably. Of many
-// who call at once the first writes for those who wait. What finds no room on the disk
-// is written by the next call.
+// CatchUp durably appends the shards' new erasures. Concurrent callers share one write. After a
+// full disk, the next call retries.
 func (l *erasureList) CatchUp(shards []*core.ShardGroup) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -210,12 +202,11 @@ func (l *erasureList) CatchUp(shards []*core.ShardGroup) error {
 	return l.append(b, next)
 }
 
-// append writes entries; then the file has those of the shards up to seen. After an
-// error that is not the full disk's the list says nothing more.
+// append writes entries and advances to seen. Errors other than a full disk are sticky.
 func (l *erasureList) append(b []byte, seen []uint32) error {
 	err := l.open()
 	if err == nil {
-		// Bytes of one that found no room are written over by the next.
+		// Overwrite any partial write left by a full disk.
 		_, err = l.file.WriteAt(b, int64(erasureHeaderBytes+l.count*erasureBytes))
 	}
 	if diskspace.IsFull(err) {
@@ -246,15 +237,14 @@ func (l *erasureList) open() error {
 	return err
 }
 
-// Room reports that one more customer may be forgotten, with all ids.
+// Room reports whether the list has space for another customer and all their merged IDs.
 func (l *erasureList) Room() (bool, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.count <= erasuresMax-shard.PersonsMax, l.err
 }
 
-// copyTo writes the list as it is now into another directory, and returns its
-// length in customers. An empty one is not written.
+// copyTo writes the current list to dir and returns its number of customers.
 func (l *erasureList) copyTo(fsys vfs.FS, dir string, shards []*core.ShardGroup) (int, error) {
 	if err := l.CatchUp(shards); err != nil {
 		return 0, err

@@ -12,13 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A backup holds the keys that were revoked after it was made, and the secrets that
-// rotations have ended since. Both are on the list of erasures beside the customers who
-// were forgotten, under slots that no customer has, and end again after a restore.
+// Backups also contain API keys revoked later and secrets since rotated out. The erasure list
+// records them under reserved slots, so a restore revokes them again.
 const (
-	// EndedKeySlot is that of a key: its sequence is the number in the key's id.
+	// EndedKeySlot marks an API key. The sequence is the number in its ID.
 	EndedKeySlot = 0xffff
-	// endedSecretSlot is that of a secret: its sequence is the mark of its SHA-256.
+	// endedSecretSlot marks a secret. The sequence is the Mark of its SHA-256.
 	endedSecretSlot = 0xfffe
 )
 
@@ -34,12 +33,10 @@ func countErasures(list []shard.Forgotten) (customers int) {
 	return customers
 }
 
-// endedSecret names a secret on the list.
 func endedSecret(token *catalog.Digest256) coupon.ID {
 	return coupon.ID{Slot: endedSecretSlot, Seq: uint64(token.Mark())}
 }
 
-// endedKey names a key on the list.
 func (e *Node) endedKey(k *catalog.Key) coupon.ID {
 	number, ok := e.Secret.ParseCatalogID(coupon.PrefixKey, k.ID)
 	if !ok {
@@ -48,7 +45,7 @@ func (e *Node) endedKey(k *catalog.Key) coupon.ID {
 	return coupon.ID{Slot: EndedKeySlot, Seq: number}
 }
 
-// endedOf is what the list has to say of a key.
+// endedOf returns the erasure list entries for k.
 func (e *Node) endedOf(k *catalog.Key) (list []shard.Forgotten) {
 	if k.Revoked != 0 {
 		list = append(list, shard.Forgotten{ID: e.endedKey(k), Stamp: k.Revoked})
@@ -59,8 +56,7 @@ func (e *Node) endedOf(k *catalog.Key) (list []shard.Forgotten) {
 	return list
 }
 
-// ListEnded puts what a change of a key has ended on the list, before it is
-// acknowledged.
+// ListEnded adds a key's revocations to the erasure list. Call it before acknowledging the change.
 func (e *Node) ListEnded(c *core.Call, key uint32) error {
 	if err := e.Erasures.end(e.endedOf(e.Catalog.View().Key(key))); err != nil {
 		e.Log.Error("a revoked key is not on the erasure list yet", "error", err)
@@ -69,13 +65,12 @@ func (e *Node) ListEnded(c *core.Call, key uint32) error {
 	return nil
 }
 
-// allEnded is what the list has to say of all keys.
 func (e *Node) allEnded() (list []shard.Forgotten) {
 	e.eachKey(func(k *catalog.Key) { list = append(list, e.endedOf(k)...) })
 	return list
 }
 
-// has reports that the file has everybody whom the shards have forgotten, and what has ended.
+// has reports whether the file contains all of the shards' erasures and the given revocations.
 func (l *erasureList) has(shards []*core.ShardGroup, ended []shard.Forgotten) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -87,7 +82,7 @@ func (l *erasureList) has(shards []*core.ShardGroup, ended []shard.Forgotten) bo
 	return !slices.ContainsFunc(ended, func(f shard.Forgotten) bool { return !l.ended[f.ID] })
 }
 
-// end adds what is not there yet, durably.
+// end durably appends new revocations.
 func (l *erasureList) end(list []shard.Forgotten) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -111,7 +106,7 @@ func (l *erasureList) end(list []shard.Forgotten) error {
 	return nil
 }
 
-// keysToEnd are the changes that bring the keys to what the list says.
+// keysToEnd returns the listed revocations that the catalog lacks.
 func (e *Node) keysToEnd(listed []shard.Forgotten) (owed []*catalog.RevokeKey) {
 	ended := map[coupon.ID]bool{}
 	for _, f := range listed {
@@ -126,7 +121,8 @@ func (e *Node) keysToEnd(listed []shard.Forgotten) (owed []*catalog.RevokeKey) {
 		change := &catalog.RevokeKey{Project: k.Project, Key: k.Ordinal}
 		switch {
 		case k.Revoked != 0:
-		case ended[e.endedKey(k)], ended[endedSecret(&k.Token)]: // the secret before it ended earlier
+		// the previous secret was revoked even earlier
+		case ended[e.endedKey(k)], ended[endedSecret(&k.Token)]:
 			owed = append(owed, change)
 		case k.PreviousUntil != 0 && ended[endedSecret(&k.Previous)]:
 			change.PreviousOnly = true
@@ -145,8 +141,7 @@ func (e *Node) eachKey(visit func(*catalog.Key)) {
 	}
 }
 
-// endKeys ends keys again. The fences that it leaves are raised when the directory
-// serves changes.
+// endKeys reapplies revocations. Their fences are raised once the node accepts writes.
 func (e *Node) endKeys(ctx context.Context, owed []*catalog.RevokeKey) error {
 	for _, change := range owed {
 		if _, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, change); err != nil {
@@ -156,7 +151,7 @@ func (e *Node) endKeys(ctx context.Context, owed []*catalog.RevokeKey) error {
 	return nil
 }
 
-// warnIfShutOut says how to get in where no key can make another.
+// warnIfShutOut explains how to regain access if there is no valid ADMIN key.
 func (e *Node) warnIfShutOut() {
 	found := false
 	e.eachKey(func(k *catalog.Key) { found = found || k.Role == core.RoleAdmin && k.Open(e.DayOf(e.Catalog.View())) })

@@ -17,10 +17,8 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// OpenErasures brings the list of erasures and the shards together, before
-// anything is answered: customers who are on the list and still there are
-// forgotten, as after a restore, and what the journals know is added to the list,
-// as after a crash.
+// OpenErasures reconciles the erasure list with the shards before serving. It reapplies listed
+// erasures, as after a restore, and lists journaled ones, as after a crash.
 func (e *Node) OpenErasures(ctx context.Context) error {
 	l := &erasureList{fs: e.FS, dir: e.Settings.Dir, tag: ErasureTag(e.Secret), seen: make([]uint32, len(e.Shards)),
 		ended: map[coupon.ID]bool{}}
@@ -51,8 +49,7 @@ func (e *Node) OpenErasures(ctx context.Context) error {
 	return nil
 }
 
-// allErasures is the list with everything that the journals know; seen gets how
-// much that is of each shard.
+// allErasures merges the list with the journals' erasures and stores per-shard counts in seen.
 func (e *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.Forgotten, error) {
 	var known []shard.Forgotten
 	for i, g := range e.Shards {
@@ -71,12 +68,11 @@ func (e *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.For
 	return all, nil
 }
 
-// EraseBatch bounds what is proposed at once.
+// EraseBatch limits the erasures per proposal.
 const EraseBatch = 500
 
-// eraseAgain forgets who is on the list and still there, and ends the keys on it. It is
-// the one thing that a restored directory does by itself: what it shows must not be what
-// somebody had a right to see gone, nor be shown to whom a key was taken from.
+// eraseAgain reapplies listed erasures and revocations. It runs even in recovery mode, so that a
+// restore neither exposes erased data nor accepts revoked keys.
 func (e *Node) eraseAgain(ctx context.Context, listed []shard.Forgotten) error {
 	owed := make([][]shard.Forget, len(e.Shards))
 	count := 0
@@ -97,7 +93,7 @@ func (e *Node) eraseAgain(ctx context.Context, listed []shard.Forgotten) error {
 	e.Log.Info("reapplying customer erasures and key revocations made after the restore point",
 		"customers", count, "keys", len(keys))
 	if e.Recovery != nil && !e.Settings.EndRecovery {
-		// Their records get ids, which must not be those that were lost.
+		// The new records must not reuse lost IDs.
 		if err := e.ProposeSettings(ctx, true); err != nil {
 			return err
 		}
@@ -125,7 +121,7 @@ func (e *Node) ForgetAll(ctx context.Context, g *core.ShardGroup, q []shard.Forg
 		return err
 	}
 	for i := range replies {
-		// Who is not there any more went with another id of the same customer.
+		// NotFound means that the customer was erased under another of their IDs.
 		if o := replies[i].Outcome; o != coupon.OK && o != coupon.NotFound {
 			return &core.Refusal{Outcome: o}
 		}
@@ -133,9 +129,8 @@ func (e *Node) ForgetAll(ctx context.Context, g *core.ShardGroup, q []shard.Forg
 	return nil
 }
 
-// restoreErasures writes the list of a restored directory: the backup's own and
-// those that were given, files or the directories they lie in. It returns how many
-// customers are on it.
+// restoreErasures writes the union of the backup's list and the given ones to dir, and returns its
+// number of customers.
 func restoreErasures(fsys vfs.FS, backup, dir string, secret []byte, given []string) (int, error) {
 	tag, err := tagOf(secret)
 	if err != nil {
@@ -161,8 +156,8 @@ func restoreErasures(fsys vfs.FS, backup, dir string, secret []byte, given []str
 	return countErasures(all), durable.WritePrivateFile(fsys, fsys.PathJoin(dir, erasuresFile), EncodeErasures(tag, all))
 }
 
-// givenErasures reads a list that an operator named. One that is not there is a
-// mistake, not an empty list; but for a directory in which nobody was ever forgotten.
+// givenErasures reads an operator-supplied list. A missing list is an error, except in a directory
+// that never had an erasure.
 func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]shard.Forgotten, error) {
 	info, err := fsys.Stat(path)
 	if err == nil && info.IsDir() {
@@ -179,9 +174,8 @@ func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]shard.Forgotten
 	return list, err
 }
 
-// forgotNobody is nil for a data directory or a backup of this cluster that needs no list:
-// a data directory has one from the first erasure on, and an older backup says in its
-// manifest how many are on it. Else it is missing.
+// forgotNobody returns nil if dir belongs to this cluster and needs no list. Data directories
+// create one at the first erasure, and backups record the count in their manifest.
 func forgotNobody(fsys vfs.FS, dir string, tag coupon.Hash, missing error) error {
 	secret, err := durable.ReadFile(fsys, fsys.PathJoin(dir, SecretFile))
 	if err != nil {
@@ -204,7 +198,7 @@ func forgotNobody(fsys vfs.FS, dir string, tag coupon.Hash, missing error) error
 	return nil
 }
 
-// tagOf is the tag of a cluster's lists, by its secret as the file has it.
+// tagOf derives the ErasureTag from the secret file's contents.
 func tagOf(secret []byte) (coupon.Hash, error) {
 	var s catalog.Secret
 	if err := s.UnmarshalText(bytes.TrimSpace(secret)); err != nil {

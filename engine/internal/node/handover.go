@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// handOver moves leadership of all groups that this node leads to other voters that are fit; nil: all
-// are. The error says what it still leads, and why.
+// handOver transfers leadership of all groups to other voters accepted by fit. A nil fit accepts
+// any.
 func (e *Node) handOver(ctx context.Context, fit func(node string) bool) error {
 	var errs []error
 	for _, g := range e.Groups() {
@@ -38,19 +38,18 @@ func (e *Node) handOverOne(ctx context.Context, g core.Grouped, fit func(node st
 	return errors.Join(errs...)
 }
 
-// drainWait bounds how long a node that stops waits for others to lead.
+// drainWait limits leadership transfer at shutdown.
 const drainWait = 5 * time.Second
 
-// Leave is the first step of a clean stop behind a load balancer: the node is not ready from now on, and
-// goes on serving whoever has not noticed. One of several has others lead at once, so that nobody waits for
-// them should it end early; Leave returns when they do, or after five seconds.
+// Leave starts a graceful shutdown behind a load balancer: the node reports not ready but keeps
+// serving. A cluster member transfers leadership immediately, waiting up to five seconds.
 func (e *Node) Leave() {
 	e.Leaving.Store(true)
 	e.handOverAll()
 }
 
-// Drain is the last step before Close: what is under way ends. A node that is alone refuses new changes.
-// One of several goes on taking what still comes, and what it leads by now goes to others, as in Leave.
+// Drain lets in-flight work finish before Close. A standalone node rejects new writes. A cluster
+// member keeps accepting them and transfers leadership, as in Leave.
 func (e *Node) Drain() {
 	e.Leaving.Store(true)
 	e.Draining.Store(true)

@@ -15,19 +15,17 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Every node has the whole history on its own disk, and writes it itself:
+// Each node writes its own complete copy of the history:
 //
-//   - The leader writes a segment, and the others write the same one, before an Archive lets its
-//     records go. Who does not answer is not waited for.
-//   - Who applies an Archive and has no such segment yet keeps the records in memory, and
-//     writes them then. A reader who wants one waits for that, and so does a snapshot, since it
-//     has none of them.
-//   - Who is so far behind that it gets a snapshot copies the history of the snapshot's node
-//     before it loads it.
+//   - The leader and all reachable followers write a segment before an Archive command drops its
+//     records.
+//   - A node that applies an Archive without the segment keeps the records in memory until it has
+//     written them. Readers and snapshots wait for that.
+//   - A node that receives a snapshot first copies the sender's history.
 //
-// So what a snapshot on a disk relies on is on the same disk.
+// So a snapshot's history is always on the same disk.
 
-// WriteHistory writes one segment of the records in memory up to a record, unless it is there.
+// WriteHistory writes one segment of in-memory records up to upTo, unless they are already durable.
 func (e *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
 	g.Writing.Lock()
 	defer g.Writing.Unlock()
@@ -36,7 +34,7 @@ func (e *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 	}
 	_, bytes := g.State.Archivable(e.Clock.UnixMilli())
 	if _, err := e.Disk.Room.Ask(min(bytes+bytes/4, history.SegmentBytesMax)); err != nil {
-		return err // with room for the indexes, a quarter
+		return err // the extra quarter is for indexes
 	}
 	var b []byte
 	ways := WaysTo(e.Core, g.History)
@@ -49,7 +47,8 @@ func (e *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 	})
 }
 
-// WaysTo is how a history finds the records that follow its newest. Of the core it needs the secret.
+// WaysTo returns a function that computes index entries for records appended to h. It uses only the
+// core's secret.
 func WaysTo(e *core.Core, h *history.Store) func(record []byte, out *history.Entry) error {
 	_, chain := h.End()
 	return func(b []byte, out *history.Entry) error {
@@ -60,8 +59,8 @@ func WaysTo(e *core.Core, h *history.Store) func(record []byte, out *history.Ent
 	}
 }
 
-// CatchUpHistory writes what the shard has archived and this node's history does not have yet,
-// with all that is old: so there are fewer segments.
+// CatchUpHistory writes archived records that the local history lacks. It includes all archivable
+// ones, to produce fewer segments.
 func (e *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 	for {
 		archived := g.Evicted()
@@ -76,7 +75,7 @@ func (e *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 	}
 }
 
-// Past is the history with everything that was archived.
+// Past returns the history once it contains every archived record.
 func Past(g *core.ShardGroup) (*history.Store, error) {
 	if err := g.CompleteHistory(); err != nil {
 		return nil, err
@@ -84,7 +83,7 @@ func Past(g *core.ShardGroup) (*history.Store, error) {
 	return g.History, nil
 }
 
-// shardSnapshot is a snapshot of a shard, and relies on the history.
+// shardSnapshot catches up the history before writing a snapshot that depends on it.
 type shardSnapshot struct {
 	raftstore.Snapshot
 	g *core.ShardGroup
@@ -98,8 +97,7 @@ func (s *shardSnapshot) WriteTo(w io.Writer) (int64, error) {
 	return s.Snapshot.WriteTo(w)
 }
 
-// ShareHistory has this node write what the others write. One that is alone archives nothing
-// that it has not written.
+// ShareHistory starts history replication, which a standalone node does not need.
 func (e *Node) ShareHistory() {
 	if !e.IsAlone() {
 		e.Host.Handle(core.QuestionWriteHistory, e.answerWriteHistory)
@@ -108,8 +106,7 @@ func (e *Node) ShareHistory() {
 	}
 }
 
-// runHistory writes what the leader is about to archive, and what was archived while this node
-// was away.
+// runHistory writes records that the leader is about to archive or has already archived.
 func (e *Node) runHistory(ctx context.Context) {
 	t := time.NewTicker(archiveLookEvery)
 	defer t.Stop()
@@ -128,8 +125,7 @@ func (e *Node) runHistory(ctx context.Context) {
 	}
 }
 
-// writeAsked writes as far as the leader has. Below the disk's watermark it writes nothing that
-// is in memory still.
+// writeAsked writes up to the leader's requested position, unless the disk is low.
 func (e *Node) writeAsked(ctx context.Context, g *core.ShardGroup) error {
 	upTo := g.HistoryAsked.Load()
 	for upTo <= g.State.LastSeq() && g.History.Durable() < upTo && !e.Disk.Low.Load() {
@@ -140,11 +136,10 @@ func (e *Node) writeAsked(ctx context.Context, g *core.ShardGroup) error {
 	return nil
 }
 
-// historyWait is how long the leader waits for one node to say how far its history is.
 const historyWait = 2 * time.Second
 
-// writtenByAll asks the other nodes to write the history up to a record, and returns how far
-// all of those who answer have come. Who is slow holds up the others until memory is short.
+// writtenByAll requests that peers write the history up to upTo, and returns the lowest position of
+// those that respond. Slow peers delay archiving only until memory is short.
 func (e *Node) writtenByAll(ctx context.Context, g *core.ShardGroup, upTo uint64) uint64 {
 	ctx, cancel := context.WithTimeout(ctx, historyWait)
 	defer cancel()
@@ -162,7 +157,7 @@ func (e *Node) writtenByAll(ctx context.Context, g *core.ShardGroup, upTo uint64
 				answers <- end
 				return
 			}
-			answers <- upTo // it is away, and catches up when it is back
+			answers <- upTo // unreachable; it catches up later
 		}()
 	}
 	written := upTo
@@ -175,7 +170,7 @@ func (e *Node) writtenByAll(ctx context.Context, g *core.ShardGroup, upTo uint64
 	return written
 }
 
-// historyQuestion names a shard and a record.
+// historyQuestion encodes a shard index and sequence number.
 func historyQuestion(g *core.ShardGroup, seq uint64) []byte {
 	return binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint16(nil, uint16(g.Index)), seq)
 }
@@ -189,8 +184,8 @@ func (e *Node) readHistoryQuestion(question []byte) (g *core.ShardGroup, seq uin
 	return e.Shards[index], seq, nil
 }
 
-// answerWriteHistory answers writtenByAll. The segment is written after the answer: it may take
-// longer than somebody waits.
+// answerWriteHistory handles the RPC from writtenByAll. It writes asynchronously, since a segment
+// can outlast the timeout.
 func (e *Node) answerWriteHistory(_ context.Context, _ string, question []byte) ([]byte, error) {
 	g, upTo, err := e.readHistoryQuestion(question)
 	if err != nil {
@@ -204,7 +199,7 @@ func (e *Node) answerWriteHistory(_ context.Context, _ string, question []byte) 
 	return binary.LittleEndian.AppendUint64(nil, end), nil
 }
 
-// SendHistory answers FetchHistory.
+// SendHistory serves FetchHistory.
 func (e *Node) SendHistory(ctx context.Context, node string, question []byte, w io.Writer) error {
 	g, after, err := e.readHistoryQuestion(question)
 	if err != nil {
@@ -215,8 +210,7 @@ func (e *Node) SendHistory(ctx context.Context, node string, question []byte, w 
 	return g.History.Send(w, after)
 }
 
-// FetchHistory copies what a node has in its history and this one has not, one segment after
-// the other. What is whole stays when it is interrupted.
+// FetchHistory copies missing segments from node. Completed segments survive an interruption.
 func (e *Node) FetchHistory(ctx context.Context, g *core.ShardGroup, node string) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -240,11 +234,11 @@ func (e *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, node string
 	fetched := make(chan error, 1)
 	go func() {
 		err := e.Host.Fetch(ctx, node, core.QuestionHistory, historyQuestion(g, g.History.Durable()), w)
-		_ = w.CloseWithError(err) // it returns no error
+		_ = w.CloseWithError(err) // never fails
 		fetched <- err
 	}()
 	defer func() {
-		_ = r.Close() // ends a fetch that nobody reads to its end
+		_ = r.Close() // aborts an unfinished fetch
 		<-fetched
 	}()
 	o, err := history.ReadOffer(r)
@@ -262,5 +256,5 @@ const HistoryDir = "history"
 
 func HistoryName(g *core.ShardGroup) string { return fmt.Sprintf("shard-%d", g.Index) }
 
-// ErrHistory: the history could not be read. Nothing is known of the record.
+// ErrHistory means that the history is unreadable, so the record may or may not exist.
 var ErrHistory = core.ErrHistory

@@ -11,21 +11,20 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// Membership is how an engine finds the other nodes of its cluster. Config.Cluster makes one,
-// and so do tests. The zero value is a node that is alone.
+// Membership connects a node to its peers. It comes from Config.Cluster or a test. The zero value
+// means standalone.
 type Membership struct {
 	Network network.Network
 	Node    string
-	// Joins is the id of the cluster that a new directory becomes a part of. Open then waits
-	// until a node of it has called AddVoter.
+	// Joins is the ID of the cluster that a new directory joins. Open then waits until a member
+	// calls AddVoter.
 	Joins string
 }
 
-// member is a log of a cluster, as who waits for it sees it: ready when this node may be read,
-// whoever leads.
+// member treats a clustered group as ready once it is readable locally, whichever node leads.
 type member struct{ core.Readable }
 
-// ReadAgain is the pause after a node found no leader.
+// ReadAgain is the delay between polls for a leader or a peer's progress.
 const ReadAgain = 20 * time.Millisecond
 
 // WaitReady satisfies replayed.
@@ -43,14 +42,14 @@ func (m member) WaitReady(ctx context.Context) error {
 	}
 }
 
-// waits tells who has asked for it what the start waits for.
+// waits passes the reason startup is waiting to Config.Waits.
 func (e *Node) waits(why string) {
 	if e.Settings.Waits != nil {
 		e.Settings.Waits(why)
 	}
 }
 
-// AwaitGroup waits until a group can be read here. A node that is alone leads it then.
+// AwaitGroup waits until a group is readable locally, which for a standalone node means leading it.
 func (e *Node) AwaitGroup(s raftstore.GroupStatus, log interface {
 	replayed
 	core.Readable
@@ -68,8 +67,8 @@ func (e *Node) AwaitGroup(s raftstore.GroupStatus, log interface {
 	}
 }
 
-// StartWait is for what Open proposes. A node of a cluster waits for a leader as long as it takes: if
-// it ended instead, the others would have one voter less to find one with.
+// StartWait returns the context for startup proposals. A cluster member waits indefinitely, since
+// exiting would make a quorum harder to reach.
 func (e *Node) StartWait() (context.Context, context.CancelFunc) {
 	if e.IsAlone() {
 		return context.WithTimeout(e.Running, readyWait)
@@ -77,13 +76,12 @@ func (e *Node) StartWait() (context.Context, context.CancelFunc) {
 	return context.WithCancel(e.Running)
 }
 
-// leads reports whether this node leads a group. What goes into the log at a start is the
-// leader's business.
+// leads reports whether this node leads g. Only the leader makes startup proposals.
 func leads(g *core.ShardGroup, e *Node) bool {
 	return e.Settings.Membership.Network == nil || g.Log.Leader() == e.Host.NodeID()
 }
 
-// AddVoter makes a node, which is opening a directory that joins, a voter of every group.
+// AddVoter admits a joining node and waits until it votes in every group.
 func (e *Node) AddVoter(ctx context.Context, node string) error {
 	for {
 		member, err := e.Nodes.Admit(ctx, Note{Node: node, Name: node})
@@ -98,12 +96,12 @@ func (e *Node) AddVoter(ctx context.Context, node string) error {
 	}
 }
 
-// Others are the other nodes of the cluster.
+// Others returns the peers' IDs.
 func (e *Node) Others() []string {
 	return slices.DeleteFunc(e.Host.Nodes(), func(node string) bool { return node == e.Host.NodeID() })
 }
 
-// majority counts how many voters are missing for one.
+// majority counts down the voters needed for a quorum.
 type majority struct {
 	voters  []string
 	missing int
@@ -120,7 +118,7 @@ func NewMajority(members []raftstore.Member) *majority {
 	return m
 }
 
-// Has counts a node once; one without a vote does not count.
+// Has counts a node if it is a voter. Call it once per node.
 func (m *majority) Has(node string) {
 	if slices.Contains(m.voters, node) {
 		m.missing--

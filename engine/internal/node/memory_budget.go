@@ -14,16 +14,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// budgetSpare of a budget, one part in so many, must be free for a shop to go on.
+// budgetSpare requires 1/16 of the budget to be free for normal operation.
 const budgetSpare = 16
 
-// What Apply goes by travels through the log: a budget that was changed in a
-// configuration file must not change what the entries before it meant. Of several nodes none
-// changes it by starting, or it would be that of whoever leads: an operator does, with
-// setMemoryBudget, and a node without memory for it gets no vote.
+// The budget affects Apply, so it is replicated through the log; a configuration change must not
+// alter how earlier entries replay. In a cluster only setMemoryBudget changes it, so that it does
+// not depend on which node leads. A node with too little memory is not promoted.
 
-// ProposeSettings brings the configured budget to every shard, and after a restore a
-// generation of ids that no state before it has given out, to the catalog too.
+// ProposeSettings replicates the configured budget to every shard. After a restore it also gives
+// the shards and the catalog a new ID generation.
 func (e *Node) ProposeSettings(ctx context.Context, restored bool) error {
 	if restored {
 		if err := e.ProposeGeneration(ctx); err != nil {
@@ -59,9 +58,8 @@ func (e *Node) ProposeSettings(ctx context.Context, restored bool) error {
 	return nil
 }
 
-// newBudget is what a shard's budget has to become; 0 when it is right. A default that
-// follows the machine never falls below what the shard holds already: a directory that
-// moved to a smaller machine would refuse every change of a working shop.
+// newBudget returns a shard's new budget, or 0 if unchanged. A derived budget never shrinks below
+// current usage; otherwise moving to a smaller machine would block all writes.
 func (e *Node) newBudget(g *core.ShardGroup) int64 {
 	want, has := e.Settings.MemoryBudgetBytes/int64(len(e.Shards)), g.State.Memory()
 	held := has.Logical > want-want/budgetSpare
@@ -86,8 +84,7 @@ func (e *Node) ProposeGeneration(ctx context.Context) error {
 	return err
 }
 
-// drawGeneration draws one by chance, since several directories may be restored
-// from one backup and must not agree.
+// drawGeneration is random so that directories restored from one backup issue different IDs.
 func drawGeneration(not uint16) uint16 {
 	var b [2]byte
 	for {
@@ -98,8 +95,8 @@ func drawGeneration(not uint16) uint16 {
 	}
 }
 
-// setMemoryBudget changes how much memory the records may take on every node of a cluster. All of
-// them have to be there, and to have so much.
+// setMemoryBudget changes a cluster's memory budget. Every node must be reachable and have enough
+// memory.
 func (e *Node) setMemoryBudget(ctx context.Context, bytes int64) error {
 	c := &core.Call{}
 	if len(e.Host.Nodes()) == 1 {
@@ -135,10 +132,10 @@ func (e *Node) setMemoryBudget(ctx context.Context, bytes int64) error {
 	return nil
 }
 
-// memoryBudgetMin has room for the settings of a shop and some thousand codes.
+// memoryBudgetMin fits a shop's settings and a few thousand codes.
 const memoryBudgetMin = 16 << 20
 
-// MemoryBudget is what the records of all shards may take.
+// MemoryBudget returns the memory limit for all shards' records.
 func (e *Node) MemoryBudget() (bytes int64) {
 	for _, g := range e.Shards {
 		bytes += g.State.Memory().Budget
@@ -146,8 +143,7 @@ func (e *Node) MemoryBudget() (bytes int64) {
 	return bytes
 }
 
-// lacksMemory is why this node cannot hold what all replicas may come to hold. A budget that somebody
-// gave it bounds it too.
+// lacksMemory explains why budget exceeds this node's memory or configured budget, or returns "".
 func (e *Node) lacksMemory(budget int64) string {
 	own := e.Settings.MemoryBudgetBytes
 	if e.Settings.BudgetFollows && e.Settings.Memory.Holds(budget) || !e.Settings.BudgetFollows && own >= budget {

@@ -4,11 +4,11 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Metrics counts what befalls a node, whatever is built on it.
+// Metrics holds the node-level collectors.
 type Metrics struct {
-	// What became of a clock that jumped ahead, see stamp.go.
+	// See stamp.go.
 	clockRefused, clockAccepted prometheus.Counter
-	// What the archiver did, see archive.go.
+	// See archive.go.
 	archiving       prometheus.Observer
 	archiveFailures prometheus.Counter
 	differing       *prometheus.GaugeVec // see digests.go

@@ -8,12 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
-// What lies in a data directory or a backup beside the folders, which nobody else may
-// enter, is for its owner alone: the directory itself may be one that an operator made,
-// and everybody may look into it.
+// Top-level files in a data directory or backup must be owner-only, because an operator may have
+// made the directory itself world-readable.
 
-// KeepPrivate takes back what others may do with the files of a directory that an older
-// version wrote. A start does not fail for it: the data are as they were.
+// KeepPrivate tightens the permissions of files written by older versions. Failures are only
+// logged.
 func (e *Node) KeepPrivate() {
 	if !durable.OnDisk(e.FS) {
 		return

@@ -9,30 +9,28 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// replayed is a log whose machine may have much to apply before it leads.
+// replayed is a group that may have a long log to replay before it is ready.
 type replayed interface {
 	WaitReady(ctx context.Context) error
 	Applied() uint64
 }
 
-// awaitLog waits until a log leads, and says what it had to apply again.
+// awaitLog waits until a group is ready and logs how much it replayed.
 func (e *Node) awaitLog(opened raftstore.GroupStatus, log replayed) error {
 	began, first := time.Now(), uint64(0)
 	if len(opened.Snapshots) > 0 {
 		first = opened.Snapshots[0].Index
 	}
 	err := awaitReplay(e.Running, log, readyWait)
-	if err == nil && opened.LastIndex > 1 { // a new log has nothing but who its members are
+	if err == nil && opened.LastIndex > 1 { // a new log has only its configuration entry
 		e.Log.Info("replaying log since last snapshot", "group", opened.Name,
 			"entries", log.Applied()-first, "seconds", time.Since(began).Seconds())
 	}
 	return err
 }
 
-// awaitReplay waits until a log leads. How long its entries take to apply depends on the
-// machine and on what else that does, and a start that gave up would find the same work
-// before it the next time: so the wait ends only when nothing was applied for as long as
-// limit.
+// awaitReplay waits until a group is ready. It times out only after limit without progress, since a
+// restart would face the same replay.
 func awaitReplay(ctx context.Context, log replayed, limit time.Duration) error {
 	for {
 		before := log.Applied()
@@ -51,11 +49,10 @@ const (
 	FirstShardGroup = 16
 )
 
-// readyWait bounds how long Open waits for a group to lead that applies nothing more.
+// readyWait limits how long Open waits for a group that makes no progress.
 const readyWait = 30 * time.Second
 
-// Ready reports whether requests can be answered here, and why not. A node that follows can as
-// well as one that leads.
+// Ready reports whether this node, leader or follower, can serve requests, and the reasons if not.
 func (e *Node) Ready() (bool, []string) {
 	if e.Nodes.isRemoved() {
 		return false, []string{removedReason}
@@ -79,7 +76,6 @@ func (e *Node) Ready() (bool, []string) {
 	return len(why) == 0, why
 }
 
-// whyNot says why a group is not served here.
 func whyNot(g *raftstore.GroupStatus) string {
 	switch {
 	case g.Leader == "":
@@ -92,6 +88,5 @@ func whyNot(g *raftstore.GroupStatus) string {
 	return fmt.Sprintf("this node is %.0f s behind the leader, or cut off from it", g.Age.Seconds())
 }
 
-// Live reports whether the process can still do its work: a storage failure ends
-// it, so one that answers is alive.
+// Live reports whether the node has not fail-stopped.
 func (e *Node) Live() bool { return !e.Host.Status().Failed }

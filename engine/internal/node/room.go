@@ -9,9 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who has room, in words for people: on which node there is something to do.
-
-// Refuses is what who wants to change something here is told now: the error key, and the reason; "" while changes are made.
+// Refuses returns the error key and reason with which writes are being rejected, or empty strings.
 func (e *Node) Refuses() (key, why string) {
 	if err := e.MayChange(new(core.Call)); err != nil {
 		if key = core.AsWire(new(core.Call), err).Key; key == wire.KeyDiskFull && e.Nodes != nil {
@@ -27,7 +25,7 @@ func (e *Node) Refuses() (key, why string) {
 	return "", ""
 }
 
-// refusesForRoom is the reason of Refuses where room is missing. Others are among those why a node is not ready.
+// refusesForRoom returns only disk and memory rejection reasons. Ready reports the others.
 func (e *Node) refusesForRoom() string {
 	if key, why := e.Refuses(); key == wire.KeyDiskFull || key == wire.KeyCapacity {
 		return why
@@ -35,7 +33,7 @@ func (e *Node) refusesForRoom() string {
 	return ""
 }
 
-// lowDisks are the nodes whose disk is nearly full, as they have said a moment ago.
+// lowDisks returns the IDs of nodes that recently reported a nearly full disk.
 func (e *Node) lowDisks() []string {
 	if c := e.Stamper.Compared.Load(); c != nil {
 		return c.low
@@ -57,7 +55,7 @@ func (e *Node) fullNodes() string {
 	return strings.Join(names, ", ")
 }
 
-// WhyJobsWait says when jobs go on that wait for room.
+// WhyJobsWait explains when jobs paused for disk space will resume.
 func (e *Node) WhyJobsWait() string {
 	if full := e.fullNodes(); full != "" && e.Nodes != nil {
 		return "Jobs resume when there is disk space on " + full + "; the remaining space is reserved for redemptions"

@@ -11,38 +11,35 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// stamper gives the leader's stamps (P9). Replicated time never goes back, so a
-// clock that jumps forward would spend it for ever: a stamp that runs ahead of
-// the last one by more than the process has lived through is refused until the
-// clock is right again or an operator accepts it (clock.go).
+// stamper issues the leader's timestamps (P9). Replicated time is monotonic, so a forward clock
+// jump would be permanent. A timestamp too far ahead of elapsed monotonic time is rejected until
+// the clock is fixed or an operator accepts it (clock.go).
 //
-// A node that was off for a night is no jump: the first stamp after a start is
-// taken as it is, since nothing on one machine could contradict it (docs/adr). One
-// that was suspended for a night is a jump, since its monotonic clock stood still.
-//
-// Where there are other nodes, their clocks decide instead (clocks.go).
+// Downtime is not a jump: the first timestamp after startup is trusted, since one machine cannot
+// check it (docs/adr). A suspend is a jump, because it stops the monotonic clock. In a cluster, the
+// peers' clocks decide instead (clocks.go).
 type stamper struct {
 	clock   clock.Clock
 	log     *slog.Logger
 	metrics *Metrics
 
-	// Compare asks the other nodes what time it is, before the first stamp; nil on a node that is
-	// alone. compared is what they said, nil before anybody has answered.
+	// Compare polls peer clocks before the first timestamp, and is nil if standalone. Compared is
+	// nil until a peer responds.
 	Compare  func()
 	first    sync.Once
 	Compared atomic.Pointer[Comparison]
-	// noticed tells WatchClocks that a stamp was refused, so that another node leads at once.
+	// noticed wakes WatchClocks after a rejection, to transfer leadership immediately.
 	noticed chan struct{}
 
 	mu       sync.Mutex // guards the fields below
 	groups   map[string]*stampState
-	refusing bool // what was logged last
+	refusing bool // last logged state
 }
 
 type stampState struct {
-	base int64     // the clock when this process first stamped, or an operator accepted it
-	at   time.Time // with the monotonic reading of then
-	last int64     // the greatest stamp that was given, or known
+	base int64     // clock at the first timestamp or last acceptance
+	at   time.Time // monotonic reading for base
+	last int64     // highest timestamp issued or seen
 }
 
 func NewStamper(c clock.Clock, log *slog.Logger, m *Metrics) *stamper {
@@ -64,10 +61,10 @@ func (s *stamper) Stamp(group string, last int64) (int64, error) {
 		s.noteLocked(true, apart)
 		return 0, raftstore.ErrClockJump
 	}
-	if compared && g != nil { // what looks like a jump was none: the others' clocks say the same
+	if compared && g != nil { // the peers agree, so any jump was legitimate
 		g.base, g.at = ms, now
 	}
-	if g == nil || last == 0 { // the first of the group, or time is turned back
+	if g == nil || last == 0 { // first timestamp, or a rewind
 		s.groups[group] = &stampState{base: ms, at: now, last: max(ms, last)}
 		return ms, nil
 	}
@@ -82,8 +79,8 @@ func (s *stamper) Stamp(group string, last int64) (int64, error) {
 	return max(ms, last), nil
 }
 
-// apart is by how much this clock is ahead of the middle one of all nodes, with what it has jumped since
-// they were compared; known is false where no other node has answered lately.
+// apart returns the offset from the median clock, including local jumps since the comparison. known
+// is false without a recent one.
 func (s *stamper) apart() (millis int64, known bool) {
 	c := s.Compared.Load()
 	if c == nil {
@@ -96,8 +93,7 @@ func (s *stamper) apart() (millis int64, known bool) {
 	return c.apart + s.clock.UnixMilli() - c.base - lived.Milliseconds(), true
 }
 
-// ahead is by how much the clock runs ahead of what the process has lived through,
-// by the monotonic clock where there is one.
+// ahead returns the wall clock's lead over elapsed monotonic time.
 func (g *stampState) ahead(now time.Time, ms int64) int64 {
 	return ms - g.base - now.Sub(g.at).Milliseconds()
 }
@@ -106,7 +102,7 @@ func (g *stampState) jumped(now time.Time, ms int64) bool {
 	return g.ahead(now, ms) > coupon.StampJumpMillisMax && ms > g.last+coupon.StampJumpMillisMax
 }
 
-// noteLocked logs when refusing begins and ends, not each time.
+// noteLocked logs transitions between accepting and rejecting timestamps.
 func (s *stamper) noteLocked(refusing bool, ahead int64) {
 	if refusing == s.refusing {
 		return
@@ -129,8 +125,8 @@ func (s *stamper) noteLocked(refusing bool, ahead int64) {
 	s.log.Info("clock corrected; accepting writes")
 }
 
-// Look is how far the clock is ahead of the other nodes', or where there are none at the worst group,
-// and whether it is refused.
+// Look returns the clock's offset from its peers, or else the worst group's, and whether timestamps
+// are rejected.
 func (s *stamper) Look() (ahead int64, refused bool) {
 	if apart, known := s.apart(); known {
 		return apart, isApart(apart)
@@ -142,17 +138,15 @@ func (s *stamper) Look() (ahead int64, refused bool) {
 }
 
 func (s *stamper) lookLocked(now time.Time, ms int64) (ahead int64, refused bool) {
-	for _, g := range s.groups { // order: a maximum and an or
+	for _, g := range s.groups { // order: max and or are commutative
 		ahead = max(ahead, g.ahead(now, ms))
 		refused = refused || g.jumped(now, ms)
 	}
 	return ahead, refused
 }
 
-// accept takes the clock as it is for right, once: from then on what the process
-// lives through is counted from it, so that the next jump is refused again. It
-// changes nothing where nothing is refused. near says whether a reading is what the
-// operator expects.
+// accept makes the current clock the baseline, so later jumps are still detected. It does nothing
+// unless the clock is being rejected and near confirms the reading.
 func (s *stamper) accept(near func(ms int64) bool) (ms int64, accepted bool) {
 	now, ms := s.clock.Now(), s.clock.UnixMilli()
 	s.mu.Lock()
@@ -161,7 +155,7 @@ func (s *stamper) accept(near func(ms int64) bool) (ms int64, accepted bool) {
 	if !refused || !near(ms) {
 		return ms, false
 	}
-	for _, g := range s.groups { // order: each for itself
+	for _, g := range s.groups { // order: updates are independent
 		g.base, g.at = ms, now
 	}
 	s.refusing = false

@@ -11,15 +11,13 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// The two machines and the log do not know each other; here they are introduced.
-
-// ShardMachine is a shard behind the log's contract. After each entry it tells who
-// reads the journal. Its snapshots rely on the history.
+// ShardMachine adapts a shard to raftstore.Machine and notifies journal readers after each entry.
+// Its snapshots depend on the history.
 type ShardMachine struct {
 	S      *shard.Shard
 	G      *core.ShardGroup
 	Notify func()
-	// Copy gets the history of a node.
+	// Copy fetches a peer's history.
 	Copy func(ctx context.Context, node string) error
 }
 
@@ -42,8 +40,8 @@ func (m *ShardMachine) Snapshot() (raftstore.Snapshot, error) {
 	return &shardSnapshot{s, m.G}, nil
 }
 
-// errStartAgain ends a process that serves when it gets a snapshot: the old state cannot go while
-// somebody reads it, and there is no room for two. The snapshot is on disk.
+// errStartAgain exits a serving process that receives a snapshot: readers still use the old state,
+// and memory cannot hold both. The snapshot is already durable.
 var errStartAgain = errors.New("this node fell behind while serving and received a snapshot from the leader: " + raftstore.StartAgain)
 
 // Restore satisfies raftstore.Machine.
@@ -59,11 +57,11 @@ func (m *ShardMachine) Restore(r io.Reader) error {
 // Rely satisfies raftstore.Relying.
 func (m *ShardMachine) Rely(ctx context.Context, node string) error { return m.Copy(ctx, node) }
 
-// SnapshotBytes satisfies raftstore.Sized. A snapshot has the records without
-// the tables' free ends, so this is a little too much.
+// SnapshotBytes implements raftstore.Sized. It overestimates slightly, since snapshots omit unused
+// table space.
 func (m *ShardMachine) SnapshotBytes() int64 { return m.S.Memory().Logical }
 
-// CatalogMachine is the catalog behind the log's contract.
+// CatalogMachine adapts the catalog to raftstore.Machine.
 type CatalogMachine struct {
 	C      *catalog.Catalog
 	Notify func()

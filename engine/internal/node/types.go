@@ -4,96 +4,98 @@ import (
 	"time"
 )
 
-// ClusterStatus is what an operator sees of all nodes together.
+// ClusterStatus describes all nodes and groups.
 type ClusterStatus struct {
 	ClusterID string         `json:"cluster_id"`
 	Nodes     []ClusterNode  `json:"nodes"`
 	Groups    []ClusterGroup `json:"groups"`
-	// Waiting are nodes that want to join and cannot.
+	// Waiting lists nodes whose join requests were rejected.
 	Waiting []WaitingNode `json:"waiting,omitempty"`
-	// Copies are on their way to nodes that are new or were away. Each node sends at most so many
-	// bytes a second of them.
+	// Copies lists transfers to new or lagging nodes. CopyRateBytes is each sender's limit per
+	// second.
 	Copies        []ClusterCopy `json:"copies,omitempty"`
 	CopyRateBytes int64         `json:"copy_rate_bytes,omitempty"`
 }
 
-// ClusterCopy is a snapshot, or a part of the history.
+// ClusterCopy describes a snapshot or history transfer.
 type ClusterCopy struct {
 	From      string `json:"from"`
 	To        string `json:"to"`
 	What      string `json:"what"`
 	SentBytes int64  `json:"sent_bytes"`
-	Bytes     int64  `json:"bytes,omitempty"` // in all, where that is known
+	Bytes     int64  `json:"bytes,omitempty"` // total, if known
 }
 
 // The states of a node in its cluster.
 const (
-	NodeJoining  = "joining" // it does not vote in every group yet
+	NodeJoining  = "joining" // not yet a voter in every group
 	NodeMember   = "member"
-	NodeNoVote   = "no_vote"  // it has its place, and is to have no vote: see ClusterNode.NoVote
-	NodeDraining = "draining" // it still leads something
-	NodeDrained  = "drained"  // it votes, leads nothing, and takes no requests
+	NodeNoVote   = "no_vote"  // non-voting member; see ClusterNode.NoVote
+	NodeDraining = "draining" // still leads a group
+	NodeDrained  = "drained"  // votes, but neither leads nor serves
 	NodeLeaving  = "leaving"
 )
 
-// ClusterNode is one node. What stands below Reached is its own word, if that is true.
+// ClusterNode describes a node. The fields after Reached are self-reported and valid only if it is
+// true.
 type ClusterNode struct {
 	Name    string `json:"name"`
 	ID      string `json:"id"`
 	Address string `json:"address,omitempty"`
 	State   string `json:"state"`
-	// Replaces is the name of the node that leaves as soon as this one is a member.
+	// Replaces names the node to remove once this one is a member.
 	Replaces string `json:"replaces,omitempty"`
-	// Trouble is why it does not get further.
+	// Trouble explains a stuck membership change or a skewed clock.
 	Trouble string `json:"trouble,omitempty"`
-	// NoVote is why it gets everything and has no vote. That is no fault.
+	// NoVote explains why the node is intentionally non-voting.
 	NoVote string `json:"no_vote,omitempty"`
 
 	Reached       bool     `json:"reached"`
 	Version       string   `json:"version,omitempty"`
-	Supports      uint32   `json:"supported_version,omitempty"` // the newest active version that it follows
+	Supports      uint32   `json:"supported_version,omitempty"` // highest supported active version
 	Ready         bool     `json:"ready"`
 	Reasons       []string `json:"reasons,omitempty"`
 	DiskFreeBytes uint64   `json:"disk_free_bytes,omitempty"`
-	// DiskLow: its disk is nearly full, by its own --disk-low. It does not count among the nodes that keep the cluster going.
+	// DiskLow means that free space is below the node's --disk-low, so it does not count toward
+	// write availability.
 	DiskLow bool `json:"disk_low,omitempty"`
-	// Refuses says why it refuses changes for want of room, redemptions among them; "" while it does not.
+	// Refuses explains why writes are rejected for lack of disk or memory, or is empty.
 	Refuses string `json:"refuses,omitempty"`
-	// CertificateEnds is when other nodes no longer let it in.
+	// CertificateEnds is the cluster certificate's expiry.
 	CertificateEnds *time.Time `json:"certificate_ends,omitempty"`
-	// BackupFails: it keeps the backup, and its last attempt or the last check has failed.
+	// BackupFails means that the node's last backup write or verification failed.
 	BackupFails bool `json:"backup_fails,omitempty"`
 }
 
 // ClusterGroup is a replicated group: the catalog or a shard.
 type ClusterGroup struct {
 	Name          string         `json:"name"`
-	Leader        string         `json:"leader,omitempty"` // its name; empty while there is none
+	Leader        string         `json:"leader,omitempty"` // node name; empty if none
 	ActiveVersion uint32         `json:"active_version"`
 	Members       []GroupReplica `json:"members"`
-	// Compared is what the newest comparison of the replicas has shown; nil before the first.
+	// Compared is the latest replica comparison, or nil.
 	Compared *ReplicasCompared `json:"compared,omitempty"`
 }
 
-// ReplicasCompared says whether the nodes hold the same.
+// ReplicasCompared is the result of a replica consistency check.
 type ReplicasCompared struct {
 	At    time.Time `json:"at"`
 	Equal bool      `json:"equal"`
-	// Differ are the nodes that hold something else than most, and NotCompared those that did not answer.
+	// Differ lists nodes that differ from the majority, and NotCompared those that did not respond.
 	Differ      []string `json:"differ,omitempty"`
 	NotCompared []string `json:"not_compared,omitempty"`
 }
 
-// GroupReplica is what one node has of a group.
+// GroupReplica describes one node's replica of a group.
 type GroupReplica struct {
 	Node  string `json:"node"`
 	Voter bool   `json:"voter"`
-	// Current: it answers, and has all but the newest entries. Only such voters keep the group going.
+	// Current means reachable and caught up. Only current voters count toward availability.
 	Current bool   `json:"current"`
 	Behind  uint64 `json:"behind"` // entries of the log
 }
 
-// WaitingNode is one that was refused.
+// WaitingNode is a node whose join request was rejected.
 type WaitingNode struct {
 	Name    string `json:"name"`
 	ID      string `json:"id"`
@@ -101,25 +103,25 @@ type WaitingNode struct {
 	Why     string `json:"why"`
 }
 
-// ClusterChange is what an operator wants of the cluster.
+// ClusterChange is an operator's request to ChangeCluster.
 type ClusterChange struct {
 	// Do is one of the constants below.
 	Do string `json:"do"`
-	// Node is the name of the node that it is about, New that of the one that takes its place.
+	// Node names the target node, and New its replacement.
 	Node string `json:"node,omitempty"`
 	New  string `json:"new,omitempty"`
-	// Bytes is the new memory budget, or the new rate of copies.
+	// Bytes is the new memory budget or transfer rate.
 	Bytes int64 `json:"bytes,omitempty"`
 }
 
-// Changes of a cluster.
+// Values of ClusterChange.Do.
 const (
-	ClusterDrain    = "drain"         // Node leads nothing any more, and takes no requests
-	ClusterJoin     = "join"          // Node does again
-	ClusterRemove   = "remove"        // Node is no member any more
-	ClusterReplace  = "replace"       // New becomes a member, and then Node is none
-	ClusterTransfer = "transfer"      // Node leads every group
-	ClusterBudget   = "memory-budget" // the records may take Bytes on every node
-	ClusterCopyRate = "copy-rate"     // each node sends at most Bytes a second of copies
-	ClusterFinalize = "finalize"      // the newest formats that all nodes know are used from now on
+	ClusterDrain    = "drain"         // stop Node from leading and serving
+	ClusterJoin     = "join"          // return Node to service
+	ClusterRemove   = "remove"        // remove Node
+	ClusterReplace  = "replace"       // add New, then remove Node
+	ClusterTransfer = "transfer"      // make Node lead every group
+	ClusterBudget   = "memory-budget" // set every node's memory budget to Bytes
+	ClusterCopyRate = "copy-rate"     // limit each node's transfers to Bytes per second
+	ClusterFinalize = "finalize"      // activate the newest formats that all nodes support
 )

@@ -10,13 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The activity of a customer, or of a member of a program, is their events. Voucherify's description has other names for
-// the types there, and strict clients cannot read a list with one that it lacks.
+// Activity lists hold the events of a customer or loyalty member. Voucherify's OpenAPI spec names
+// their types differently, and strict clients reject a list with an unknown type.
 
-// activityName is what an event is called in the activity of a customer and in that of a member; "" for nothing.
+// activityName is an event's type in each kind of activity list; "" omits the event.
 type activityName struct {
 	customer, member string
-	action           bool // the customer did it; else it happened to her
+	action           bool // initiated by the customer
 }
 
 var activityNames = map[string]activityName{
@@ -51,15 +51,15 @@ func activityOf(eventType string, rec *shard.Record) activityName {
 	return activityNames[eventType]
 }
 
-// Activity says which events a list of activity has.
+// Activity filters an activity list.
 type Activity struct {
 	CampaignType string // "" for all
 	Category     string // wire.ActivityAction, wire.ActivityEffect, or "" for both
 	ofMember     bool
 }
 
-// Narrow is the page of a list that may leave events out: it is then read as one with a filter, so that pages are full
-// and the total is right.
+// Narrow adds a no-op filter if the list may omit events, which keeps pages full and the total
+// correct.
 func (a *Activity) Narrow(p *catalog.Project, page Page) Page {
 	if DefaultsOf(p).TheirShapes || a.CampaignType != "" || a.Category != "" {
 		page.AddFilter(`{"id":{"conditions":{"$has_value":[]}}}`)
@@ -67,7 +67,7 @@ func (a *Activity) Narrow(p *catalog.Project, page Page) Page {
 	return page
 }
 
-// ShowActivity returns what renders a record for such a list; nil is left out.
+// ShowActivity returns the renderer of an activity list. It yields nil for omitted records.
 func (e *Offers) ShowActivity(c *core.Call, a *Activity) func(*core.ShardGroup, *shard.Record) (*wire.Event, error) {
 	v := e.core.Catalog.View()
 	theirs := DefaultsOf(ProjectOf(c, v)).TheirShapes
@@ -91,7 +91,7 @@ func (e *Offers) ShowActivity(c *core.Call, a *Activity) func(*core.ShardGroup, 
 	}
 }
 
-// MemberActivity lists what happened to a loyalty card.
+// MemberActivity lists the events of a loyalty card.
 func (e *Offers) MemberActivity(ctx context.Context, c core.Call, code string, p Page) (*wire.List[wire.Event], error) {
 	a := &Activity{ofMember: true}
 	out, _, err := listOfCode(ctx, e, &c, code, views.Timeline, a.Narrow(ProjectOf(&c, e.core.Catalog.View()), p),

@@ -14,7 +14,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// actorOf is who made the change of a record.
 func actorOf(rec *shard.Record) uint32 {
 	if by := shard.DetailOf(rec.Details, shard.TagActor); rec.Actor == 0 && len(by) == 4 {
 		return binary.LittleEndian.Uint32(by)
@@ -22,8 +21,8 @@ func actorOf(rec *shard.Record) uint32 {
 	return rec.Actor
 }
 
-// whoDid shows who made a change. Names are for who may read the audit log, and for oneself; a customer learns nothing
-// of who works in the shop.
+// whoDid renders the author of a change. The name is visible only to that actor and to readers of
+// the audit log. Shoppers see no actor.
 func (e *Offers) whoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor {
 	if core.AsShopper(c) != nil {
 		return nil
@@ -53,7 +52,8 @@ func (e *Offers) whoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor 
 	return out
 }
 
-// whoRecorded is whoDid for the change of a record. Who has booked by hand is named to her colleagues: they are asked about it.
+// whoRecorded is whoDid for a record. Team members also see the display name behind a manual
+// balance adjustment.
 func (e *Offers) whoRecorded(c *core.Call, v catalog.View, rec *shard.Record) *wire.Actor {
 	out := e.whoDid(c, v, actorOf(rec))
 	if out == nil || c.Caller.Staff == 0 || !isBookedByHand(rec) {
@@ -72,23 +72,23 @@ func isBookedByHand(rec *shard.Record) bool {
 	return rec.Kind == shard.KindBalance && actorOf(rec)&catalog.ActorStaff != 0
 }
 
-// WhoDid is whoDid for the parts above.
+// WhoDid exports whoDid.
 func (e *Offers) WhoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor {
 	return e.whoDid(c, v, actor)
 }
 
-// formerMember is what stays of somebody who has left the team: whatever she did is still hers.
+// formerMember is retained when a team member is deleted, so that their changes stay attributed.
 type formerMember struct {
 	ID    string `json:"id"`
 	Email string `json:"email"`
 }
 
-// colleague returns the id and the address of a member of the team, also of a former one.
+// colleague looks up a current or former team member.
 func (e *Offers) colleague(v catalog.View, ordinal uint32) (id, email string) {
 	if d := v.Document(ordinal); d != nil {
 		return d.ID, d.Key
 	}
-	p, _ := v.ProjectByRef(DefaultProject) // one team is for all projects
+	p, _ := v.ProjectByRef(DefaultProject) // the team spans all projects
 	d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentFormerStaff, strconv.FormatUint(uint64(ordinal), 10))
 	var was formerMember
 	if !ok || json.Unmarshal(d.Body, &was) != nil {
@@ -97,7 +97,8 @@ func (e *Offers) colleague(v catalog.View, ordinal uint32) (id, email string) {
 	return was.ID, was.Email
 }
 
-// RememberMember keeps who somebody was, before she is deleted. While a cluster is upgraded nobody can keep it.
+// RememberMember stores a team member's identity before deletion. It does nothing while the cluster
+// has older nodes.
 func (e *Offers) RememberMember(ctx context.Context, c *core.Call, d *catalog.Document) error {
 	text, err := json.Marshal(&formerMember{ID: d.ID, Email: d.Key})
 	if err != nil {
@@ -112,7 +113,8 @@ func (e *Offers) RememberMember(ctx context.Context, c *core.Call, d *catalog.Do
 	return nil
 }
 
-// StarterOf finds who began a job in the audit log, which is longer than any job. 0 is nobody who is known.
+// StarterOf returns the actor that started a job, or 0 if unknown. It reads the audit log, which
+// outlives any job.
 func StarterOf(v catalog.View, ordinal uint32) (by uint32) {
 	job := v.Job(ordinal)
 	if job == nil {

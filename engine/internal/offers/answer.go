@@ -58,7 +58,8 @@ func orNone(list []wire.RedeemableResult) []wire.RedeemableResult {
 	return list
 }
 
-// asFirst has a retry say what the first answer did, also when the code was deleted or the order changed since.
+// asFirst makes a replay match the original response, even if the code was deleted or the order
+// changed since.
 func asFirst(out *wire.RedeemResponse) {
 	one := func(r *wire.Redemption) {
 		if r.Voucher != nil {
@@ -94,7 +95,7 @@ func (r *Redemption) render(b *renderBuffer, rec *shard.Record, replayed bool, o
 	return err
 }
 
-// relateBriefly says which voucher or promotion tier was redeemed. The text of a tier's code is its id.
+// relateBriefly sets the redeemed voucher or promotion tier. A tier's code is its ID.
 func (e *Offers) relateBriefly(out *wire.Redemption, campaign uint32, voucher, code string, into *wire.Voucher) {
 	if IsPromotion(e.core.Catalog.View().Campaign(campaign)) {
 		out.PromotionTier = &wire.PromotionTier{ID: code, Object: wire.ObjectPromotionTier}

@@ -12,21 +12,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// errSteps: the records of an order do not go together.
 var errSteps = errors.New("the steps of an order do not fit its record")
 
-// storedOrder is an order of several codes as the journal has it: the record of the whole, a
-// redemption for each code, and what they say of the order.
+// storedOrder is a stacked redemption as read from the journal: a parent record and one child per
+// code.
 type storedOrder struct {
 	parent   *shard.Record
 	children []shard.Record
 	orderSteps
-	isWhole bool      // of all requests for one order, see joinSales
-	paid    []paidUse // of such an order: its redemptions, each with what it took when the customer paid
+	isWhole bool      // covers all requests for the order; see joinSales
+	paid    []paidUse // if joined: each redemption with its amount at payment time
 }
 
-// withPlaces notes which redemption comes first in answers, and which next, where cards have paid later than they stand
-// in the request.
+// withPlaces stores the response order of the redemptions if it differs from the order of
+// application.
 func (ev *Evaluation) withPlaces(details []byte) []byte {
 	places := make([]byte, len(ev.chosen))
 	for i := range places {
@@ -39,7 +38,7 @@ func (ev *Evaluation) withPlaces(details []byte) []byte {
 	return ev.buf.details
 }
 
-// inRequest are the places of the redemptions in the order in which answers have them.
+// inRequest returns the indexes of the children in response order.
 func (s *storedOrder) inRequest() []int {
 	order := make([]int, len(s.children))
 	for i := range order {
@@ -53,10 +52,9 @@ func (s *storedOrder) inRequest() []int {
 	return order
 }
 
-// usualCodes are hardly ever exceeded by an order.
 const usualCodes = 5
 
-// readOrder reads what stands behind the record of an order.
+// readOrder loads the children and steps of a parent record.
 func readOrder(b *renderBuffer, g *core.ShardGroup, parent *shard.Record) (*storedOrder, error) {
 	ids := shard.Children(make([]coupon.ID, 0, usualCodes), parent)
 	s := &storedOrder{parent: parent, children: make([]shard.Record, len(ids))}
@@ -70,8 +68,8 @@ func readOrder(b *renderBuffer, g *core.ShardGroup, parent *shard.Record) (*stor
 	return s, err
 }
 
-// orderFor returns the order of a redemption as its code left it, and the details that have
-// what the request said: of a redemption among several that is the order's own.
+// orderFor returns the order as it was after rec's code, and the request details. For a stacked
+// redemption these are the parent's.
 func orderFor(b *renderBuffer, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []byte, error) {
 	switch {
 	case rec.Kind == shard.KindOrder:
@@ -98,7 +96,7 @@ func orderFor(b *renderBuffer, g *core.ShardGroup, rec *shard.Record) (*wire.Ord
 	return order, parent.Details, err
 }
 
-// answerSeveral answers a request for several codes from its records.
+// answerSeveral renders a stacked redemption from its records.
 func (r *Redemption) answerSeveral(b *renderBuffer, rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
 	g := r.group
 	s, err := readOrder(b, g, rec)
@@ -112,8 +110,7 @@ func (r *Redemption) answerSeveral(b *renderBuffer, rec *shard.Record, replayed 
 	return err
 }
 
-// fillStack renders an order of several codes: each redemption with the order as it left
-// it, and the one that stands for all of them.
+// fillStack renders the parent redemption and each child with the order after that step.
 func (e *Offers) fillStack(b *renderBuffer, out *wire.RedeemResponse, c *core.Call, g *core.ShardGroup, s *storedOrder, replayed bool) error {
 	out.Redemptions = slices.Grow(out.Redemptions[:0], len(s.children))[:len(s.children)]
 	look := new(shard.Look)
@@ -147,7 +144,7 @@ func (e *Offers) fillStack(b *renderBuffer, out *wire.RedeemResponse, c *core.Ca
 func (e *Offers) fillBriefly(b *renderBuffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, order *wire.OrderCalculated, code *shard.CodeView, replayed bool) error {
 	*out = wire.Redemption{ID: e.idAndOrder(b, rec, order), Object: "redemption", Result: wire.ResultSuccess, Status: wire.StatusSucceeded, Order: order}
 	fillAmount(out, rec)
-	if replayed { // else nobody knows of it yet who could have given it back
+	if replayed { // a new redemption cannot have been rolled back yet
 		if err := e.rolledBack(g, rec, out); err != nil {
 			return HistoryError(c, err)
 		}
@@ -163,8 +160,7 @@ func (e *Offers) fillBriefly(b *renderBuffer, out *wire.Redemption, c *core.Call
 	return nil
 }
 
-// parentOf renders the redemption that stands for several. It is given back when all of
-// them are.
+// parentOf renders a parent redemption. It counts as rolled back when all of its children are.
 func (e *Offers) parentOf(b *renderBuffer, c *core.Call, g *core.ShardGroup, s *storedOrder, replayed bool) (*wire.Redemption, error) {
 	order, err := s.Whole()
 	if err != nil {
@@ -205,7 +201,7 @@ func (e *Offers) parentOf(b *renderBuffer, c *core.Call, g *core.ShardGroup, s *
 	return out, nil
 }
 
-// RedemptionID is the public id of a redemption; one that never happened has none.
+// RedemptionID returns a redemption's public ID, or "" if it was never committed.
 func (e *Offers) RedemptionID(id coupon.ID) string {
 	if id.Seq == 0 {
 		return ""

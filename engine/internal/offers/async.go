@@ -13,32 +13,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Answered is told how a redemption ended that its caller did not wait for.
+// Answered receives the result of an asynchronous redemption.
 type Answered interface {
-	// Answered is called once, with what Redeem would have returned; without an error
-	// the answer is filled. It is called from a goroutine that has others to tell
-	// after it: it does its own work, waits for nothing and does not panic.
+	// Answered is called once, with the error that Redeem would return. If it is nil, the response
+	// is filled. The call runs on a shared goroutine and must not block or panic.
 	Answered(err error)
 }
 
-// ErrPanic is what Answered is told where Redeem would have panicked. Whatever was
-// being done may have happened.
+// ErrPanic is passed to Answered where Redeem would panic. The outcome is unknown.
 var ErrPanic = errors.New("panic")
 
-// async is what a redemption needs to answer somebody who does not wait.
+// async holds the completion state of an asynchronous redemption.
 type async struct {
 	Ctx context.Context
 	Out *wire.RedeemResponse
 	To  Answered
 }
 
-// RedeemLater is Redeem for who does not wait for the disk. A waiting goroutine
-// keeps its stack and its buffers while hundreds of others pass through the
-// processor's cache, and pays for that when it wakes up.
+// RedeemLater is Redeem without blocking on the commit. It avoids parking a goroutine whose stack
+// and buffers would drop out of the CPU cache.
 //
-// With later false the redemption is over, out is filled or the error says why not,
-// and to is not told. With later true to will be told; until then req and out belong
-// to the engine. What has no need of the log is never later.
+// If isLater is false, the result is final and to is not called; this is always so for requests
+// that need no log entry. Otherwise the engine owns req and out until it calls to.
 func (e *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
 	if req.Dry || req.Now != 0 {
 		return false, e.dryRun(ctx, &c, req, out)
@@ -54,21 +50,20 @@ func (e *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemR
 	reply, known, err := r.Decide(ctx)
 	if !known {
 		if err = r.submit(ctx, out, to); err == nil {
-			return true, nil // and r is no longer ours
+			return true, nil // the callback owns r
 		}
 	}
 	defer r.Release()
 	return false, r.finish(nil, &reply, err, out)
 }
 
-// Wave is some requests that arrived together. It must be ended.
+// Wave groups requests that arrived together. It must be ended.
 type Wave = raftstore.Wave
 
-// BeginWave says that several requests have arrived together. What RedeemLater has to write for them
-// until the wave ends, which must be soon, is written together.
+// BeginWave batches the writes of RedeemLater calls until the wave ends, which must be soon.
 func (e *Offers) BeginWave() Wave { return e.core.Host.BeginWave() }
 
-// submit is propose without waiting.
+// submit is a non-blocking propose.
 func (r *Redemption) submit(ctx context.Context, out *wire.RedeemResponse, to Answered) error {
 	cmd, err := r.Prepare(ctx)
 	if err != nil {
@@ -91,13 +86,13 @@ func (r *Redemption) OnResult(reply shard.Reply, _ raftstore.Commit, err error) 
 		done, err = r.Settle(r.Async.Ctx, &reply)
 	}
 	if err == nil && !done {
-		go r.again(reply) // waits
+		go r.again(reply) // may block
 		return
 	}
 	r.tell(&reply, err)
 }
 
-// again goes on like Redeem, after something changed under the command.
+// again continues like Redeem after the command turned out to be stale.
 func (r *Redemption) again(reply shard.Reply) {
 	defer recovered(r.Async.To)
 	done, err := r.Settle(r.Async.Ctx, &reply)
@@ -107,9 +102,8 @@ func (r *Redemption) again(reply shard.Reply) {
 	r.tell(&reply, err)
 }
 
-// recovered answers instead of a panic, which would end the process: no handler is
-// on this goroutine's stack. The redemption does not go back to the pool, since
-// nobody knows who still holds what of it.
+// recovered delivers a panic as an error, because this goroutine has no handler to recover it. The
+// redemption is not pooled again, as it may still be referenced.
 func recovered(to Answered) {
 	if cause := recover(); cause != nil {
 		to.Answered(fmt.Errorf("%w: %v\n%s", ErrPanic, cause, debug.Stack()))

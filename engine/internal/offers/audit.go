@@ -15,21 +15,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who has changed a balance, or has given a card, is written down right behind the change. If the node fails between the two, the node
-// that leads finds the change in the journal, which has who made it, and writes it down.
+// Balance changes and issued cards are audited right after they commit. If the node crashes in
+// between, the leader backfills the entry from the journal, which records the actor.
 
 const (
-	// auditEvery is how often the leader looks.
+	// auditEvery is the interval between backfill scans.
 	auditEvery = time.Second
-	// auditLate is when the node that has made a change would have written it down, or has given up: its
-	// command ends before.
+	// auditLate is the age by which the originating node has written its entry or its command has
+	// expired.
 	auditLate = 2 * notedWithin
-	// notedWithin bounds the writing down.
+	// notedWithin bounds the write of an audit entry.
 	notedWithin = 10 * time.Second
 )
 
-// appendActor has the journal say who changes a balance. Older nodes of a cluster know no such detail; the audit
-// log begins when they have gone.
+// appendActor adds the caller to a record's details, once every node supports the audit log.
 func (e *Offers) appendActor(details []byte, c *core.Call) []byte {
 	if e.core.CatLog.Status().ActiveVersion < catalog.AuditVersion {
 		return details
@@ -37,7 +36,7 @@ func (e *Offers) appendActor(details []byte, c *core.Call) []byte {
 	return shard.AppendDetail(details, shard.TagActor, binary.LittleEndian.AppendUint32(nil, e.core.Actor(c)))
 }
 
-// noteBalance writes down who has changed what is on a card. The change names the note, so that it is written once.
+// noteBalance audits a balance change, idempotently by transaction ID.
 func (e *Offers) noteBalance(ctx context.Context, c *core.Call, actor uint32, of coupon.ID, out *wire.BalanceResponse) error {
 	id := e.core.Secret.FormatID(coupon.PrefixTransaction, of)
 	body := &catalog.Note{Project: c.Caller.Project, Event: "voucher.balance_changed", Object: out.RelatedObject.ID, Of: id,
@@ -45,7 +44,7 @@ func (e *Offers) noteBalance(ctx context.Context, c *core.Call, actor uint32, of
 	return e.NoteOnce(ctx, c, actor, body)
 }
 
-// noteOwn is noteBalance for who has just made the change. What fails here is written down by the node that leads.
+// noteOwn audits the caller's balance change. The leader backfills it on failure.
 func (e *Offers) noteOwn(ctx context.Context, c *core.Call, of coupon.ID, out *wire.BalanceResponse) {
 	if err := e.noteBalance(ctx, c, e.core.Actor(c), of, out); err != nil {
 		e.notedLater(err)
@@ -58,7 +57,7 @@ func (e *Offers) notedLater(why error) {
 
 func JsonNumber(n int64) json.RawMessage { return strconv.AppendInt(nil, n, 10) }
 
-// runAudit runs until ctx ends.
+// runAudit backfills audit entries until ctx is done.
 func (e *Offers) runAudit(ctx context.Context) {
 	t := time.NewTicker(auditEvery)
 	defer t.Stop()
@@ -80,8 +79,8 @@ func (e *Offers) runAudit(ctx context.Context) {
 	}
 }
 
-// NoteMissing writes down the changes of balances, and the cards given, behind a place of the journal that nobody has written down, and
-// returns up to where that is done.
+// NoteMissing writes missing audit entries for balance changes and issued cards after a journal
+// position. It returns the position reached.
 func (e *Offers) NoteMissing(ctx context.Context, g *core.ShardGroup, after uint64) (uint64, error) {
 	late, written := e.core.Clock.UnixMilli()-auditLate.Milliseconds(), (*notes)(nil)
 	if after == 0 {
@@ -116,7 +115,7 @@ func (e *Offers) NoteMissing(ctx context.Context, g *core.ShardGroup, after uint
 	return after, nil
 }
 
-// noteLate writes down a change unless that was done.
+// noteLate audits rec unless it already has an entry.
 func (e *Offers) noteLate(ctx context.Context, g *core.ShardGroup, rec *shard.Record, by uint32, written *notes) error {
 	c := core.OwnCall(rec.Project)
 	if rec.Kind != shard.KindBalance {
@@ -136,15 +135,15 @@ func (e *Offers) noteLate(ctx context.Context, g *core.ShardGroup, rec *shard.Re
 	return e.noteBalance(ctx, &c, by, of, out)
 }
 
-// notes are the changes in shards that the audit log has since a time.
+// notes is the set of shard changes audited since a given time.
 type notes struct {
 	of     map[string]bool
-	oldest int64 // the log has forgotten what was before
+	oldest int64 // older changes count as audited
 }
 
 func (n *notes) has(change string, at int64) bool { return n.of[change] || at < n.oldest }
 
-// notesSince reads the log from its end. A note is later than its change but for the difference of two clocks.
+// notesSince scans the audit log backward. An entry follows its change, except for clock skew.
 func (e *Offers) notesSince(at int64) *notes {
 	n := &notes{of: make(map[string]bool)}
 	e.core.Catalog.View().JournalBefore(0, func(r *catalog.Record) bool {
@@ -158,5 +157,5 @@ func (e *Offers) notesSince(at int64) *notes {
 	return n
 }
 
-// clocksDiffer is more than the clocks of two nodes may.
+// clocksDiffer exceeds the tolerated skew between nodes.
 const clocksDiffer = 10 * time.Minute

@@ -16,25 +16,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who makes a card with money or points, or hands one out, gives something away: the audit log says who, how much and to whom. Single
-// cards are there if somebody of the team did it, since a shop's programs sell cards all day. Those that a job makes have one entry together.
+// Issuing or assigning a card with a balance is audited with its actor, amount and recipient.
+// Single cards are audited only for team members, because integrations sell them constantly. A job
+// gets one entry for all of its cards.
 
-// auditedKinds are the changes in shards that the log has one by one.
+// auditedKinds are the shard records that are audited individually.
 var auditedKinds = []shard.Kind{shard.KindBalance, shard.KindCreate, shard.KindPublish}
 
-// notedActor is who is to be written down for a record, which may be the operator: 0. Not ok means nobody.
+// notedActor returns the actor to audit, where 0 is the operator. If ok is false, rec is not
+// audited.
 func notedActor(rec *shard.Record) (by uint32, ok bool) {
 	if rec.Kind != shard.KindBalance {
 		return rec.Actor, rec.Actor&catalog.ActorStaff != 0
 	}
 	said := shard.DetailOf(rec.Details, shard.TagActor)
-	if len(said) != 4 { // points of an order
+	if len(said) != 4 { // points earned by an order
 		return 0, false
 	}
 	return binary.LittleEndian.Uint32(said), true
 }
 
-// noteOfCards is the entry for a card that was made, or for those of a publication; nil where nothing is on them.
+// noteOfCards returns the audit entry for created or published cards, or nil if they are empty.
 func (e *Offers) noteOfCards(rec *shard.Record) *catalog.Note {
 	n := &catalog.Note{Project: rec.Project, Of: e.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)}
 	given := map[string]int64{}
@@ -69,7 +71,7 @@ func (e *Offers) noteOfCards(rec *shard.Record) *catalog.Note {
 	return n
 }
 
-// givenChanges say what is on new cards, by currency.
+// givenChanges lists the balances of new cards by currency.
 func givenChanges(given map[string]int64) (changes []catalog.Change) {
 	for _, currency := range slices.Sorted(maps.Keys(given)) {
 		field := BalanceField + "." + currency
@@ -83,7 +85,7 @@ func givenChanges(given map[string]int64) (changes []catalog.Change) {
 	return changes
 }
 
-// NoteGiven writes down what the caller has just given. What fails here is written down by the node that leads.
+// NoteGiven audits cards that the caller issued. The leader backfills the entry on failure.
 func (e *Offers) NoteGiven(ctx context.Context, c *core.Call, rec *shard.Record) {
 	by, ok := notedActor(rec)
 	if !ok {
@@ -98,7 +100,7 @@ func (e *Offers) NoteGiven(ctx context.Context, c *core.Call, rec *shard.Record)
 	}
 }
 
-// NoteIssued writes down what is on the cards that a job has made, which the records of its parts say.
+// NoteIssued audits the total balance of the cards that a job created.
 func (e *Offers) NoteIssued(ctx context.Context, f *catalog.JobFinish) error {
 	v := e.core.Catalog.View()
 	job := v.Job(f.Job)
@@ -135,10 +137,10 @@ func (e *Offers) NoteIssued(ctx context.Context, f *catalog.JobFinish) error {
 	return nil
 }
 
-// addIssued adds up what a shard has on the cards of a job.
+// addIssued sums the balances that a job issued on one shard.
 func addIssued(given map[string]int64, g *core.ShardGroup, job *catalog.Job) error {
 	last := g.State.LastSeq()
-	after := uint64(sort.Search(int(last), func(i int) bool { // the records before the job are many
+	after := uint64(sort.Search(int(last), func(i int) bool { // skip the records before the job
 		var rec shard.Record
 		found, err := storedRecord(g, uint64(i)+1, &rec)
 		// An unreadable record counts as recent, so that the scan below reports the error.

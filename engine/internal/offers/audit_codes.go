@@ -15,16 +15,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Codes are in shards, whose journal says who has changed one and not what it was before. The audit log has that where
-// somebody of the team did it, and always where money on cards has ended.
+// A shard's journal records the actor of a code change but not the previous values. The audit log
+// adds them for changes by team members, and whenever a balance is forfeited.
 
-// BalanceField is what a card holds. Behind it stands the currency where the entry is about several cards, or says what is on a new one.
+// BalanceField is the audit field for a card's balance. Entries about new or multiple cards append
+// the currency.
 const BalanceField = "balance"
 
-// NameField is what a deleted object was called.
+// NameField is the audit field for the name of a deleted object.
 const NameField = "name"
 
-// NoteOnce writes down who has made a change. The change names the note, so that it is written once.
+// NoteOnce writes an audit entry, using body.Of as the idempotency key.
 func (e *Offers) NoteOnce(ctx context.Context, c *core.Call, actor uint32, body *catalog.Note) error {
 	own := *c
 	own.Key = body.Of
@@ -39,11 +40,12 @@ func (e *Offers) NoteOnce(ctx context.Context, c *core.Call, actor uint32, body 
 	return err
 }
 
-// toldOfCodes are the fields of a code that somebody can change.
+// toldOfCodes are the editable fields of a code.
 var toldOfCodes = [...]string{"active", "additional_info", "category", "discount", "expiration_date", "holder_id", "holder_only", "metadata", "redemption", "start_date",
 	"validity_timeframe", "validity_hours", "validity_day_of_week"}
 
-// noteVoucher writes down what somebody of the team has made of a code. Programs change codes all day: the events say so.
+// noteVoucher audits a team member's change to a code. Changes by API keys are frequent and appear
+// only as events.
 func (e *Offers) noteVoucher(ctx context.Context, c *core.Call, event string, before, after *wire.Voucher) {
 	if c.Caller.Staff == 0 {
 		return
@@ -76,17 +78,16 @@ func toldOfCode(v *wire.Voucher) map[string]json.RawMessage {
 		Quantity    json.RawMessage `json:"quantity"`
 		PerCustomer json.RawMessage `json:"per_customer"`
 	}
-	if json.Unmarshal(told["redemption"], &limit) == nil { // without what was used
+	if json.Unmarshal(told["redemption"], &limit) == nil { // limits only, not usage
 		told["redemption.quantity"], told["redemption.per_customer"] = limit.Quantity, limit.PerCustomer
 	}
 	delete(told, "redemption")
 	return told
 }
 
-// switchedEvent is what happens to a code that is switched.
 var switchedEvent = map[bool]string{true: "voucher.enabled", false: "voucher.disabled"}
 
-// noteDeletedCard writes down what was on a card that somebody has deleted. Those that a job deletes have one entry together.
+// noteDeletedCard audits the balance of a deleted card. A job gets one entry for all of its cards.
 func (e *Offers) noteDeletedCard(ctx context.Context, c *core.Call, v *shard.CodeView) {
 	if !v.IsGift || v.Balance == 0 || core.Proof(&c.Caller).By != 0 {
 		return
@@ -99,8 +100,8 @@ func (e *Offers) noteDeletedCard(ctx context.Context, c *core.Call, v *shard.Cod
 	}
 }
 
-// noteMoneyEnded writes down what is on the cards of a campaign that was deleted. Nothing moves there any more, and the shards
-// still have them.
+// noteMoneyEnded audits the balances of a deleted campaign's cards, which are frozen but still in
+// the shards.
 func (e *Offers) noteMoneyEnded(ctx context.Context, c *core.Call, job *catalog.Job, campaign *catalog.Campaign) error {
 	if campaign.Voucher.Type != wire.VoucherGift && campaign.Voucher.Type != wire.VoucherLoyalty {
 		return nil
@@ -134,7 +135,7 @@ func (e *Offers) noteMoneyEnded(ctx context.Context, c *core.Call, job *catalog.
 	return nil
 }
 
-// OwedChanges say what was on cards that have ended, by currency.
+// OwedChanges lists forfeited balances by currency.
 func OwedChanges(owed map[string]int64) (changes []catalog.Change) {
 	for _, currency := range slices.Sorted(maps.Keys(owed)) {
 		field := BalanceField + "." + currency

@@ -12,20 +12,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ChangeBalance adds to a gift card or a loyalty card, or takes from it. A source id names
-// the change and is its key, whatever the header says: who tries again with a new header,
-// as a client does that makes one for each call, does not move the money twice. Without a
-// source id the key is the header's (P3).
+// ChangeBalance credits or debits a gift or loyalty card. A source ID takes precedence over the
+// idempotency header, so a retry with a fresh header does not move the money twice (P3).
 func (e *Offers) ChangeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange) (*wire.BalanceResponse, error) {
 	return e.ChangeBalanceUntil(ctx, c, ref, req, new(wire.PointsChange))
 }
 
-// ChangeBalanceUntil is ChangeBalance with the end of points that are added.
+// ChangeBalanceUntil is ChangeBalance with an expiration for added points.
 func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, ends *wire.PointsChange) (*wire.BalanceResponse, error) {
 	return e.changeBalance(ctx, c, ref, req, ends, coupon.ID{})
 }
 
-// ChangeSoldBalance is ChangeBalance for what an order puts on a card that it sells, or takes off when it does not pay for it any more.
+// ChangeSoldBalance is ChangeBalance for the sale of a card by an order, or its cancellation.
 func (e *Offers) ChangeSoldBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, order coupon.ID) (*wire.BalanceResponse, error) {
 	return e.changeBalance(ctx, c, ref, req, new(wire.PointsChange), order)
 }
@@ -110,7 +108,8 @@ func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {
 	return nil
 }
 
-// mayChangeBalance refuses a code that is no card, another currency, and what needs a second person.
+// mayChangeBalance rejects codes without a balance, currency mismatches and top-ups that need
+// approval.
 func (e *Offers) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
 	if !l.View.IsGift {
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "", "The voucher is not a gift or loyalty card, so it has no balance")
@@ -121,7 +120,7 @@ func (e *Offers) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.Balance
 	return e.mayTopUp(c, l, req)
 }
 
-// leftOn says what is on a card from which more was to be taken.
+// leftOn describes a card's balance after a debit exceeded it.
 func (e *Offers) leftOn(c *core.Call, g *core.ShardGroup, v *shard.CodeView, o coupon.Outcome) string {
 	if o.Key() != wire.KeyInvalidAmount {
 		return ""
@@ -142,7 +141,7 @@ func (e *Offers) leftOn(c *core.Call, g *core.ShardGroup, v *shard.CodeView, o c
 	return fmt.Sprintf("The card has %s, of which %s are reserved", wire.Money(left, currency), wire.Money(locked, currency))
 }
 
-// notSpendable says why what was put on a card cannot be spent as the card is now.
+// notSpendable explains why a card's balance cannot currently be spent, or returns "".
 func (e *Offers) notSpendable(v *shard.CodeView) string {
 	var why, until []string
 	stands := func(is bool, against, remedy string) {
@@ -167,7 +166,7 @@ func (e *Offers) notSpendable(v *shard.CodeView) string {
 	return "The balance cannot be spent: " + strings.Join(why, ", and ") + ". It becomes available once " + strings.Join(until, " and ") + "."
 }
 
-// backOnCard is notSpendable for what a rollback, or goods that came back, put on a card.
+// backOnCard is notSpendable for a card credited by a rollback or return.
 func (e *Offers) backOnCard(g *core.ShardGroup, rec *shard.Record) string {
 	if rec.Gift == 0 {
 		return ""
@@ -191,7 +190,7 @@ func (e *Offers) renderBalance(c *core.Call, g *core.ShardGroup, seq uint64) (*w
 		RelatedObject: wire.ObjectRef{Type: "voucher", ID: e.VoucherID(rec.ID.Slot, rec.Ordinal)}}, rec.ID, nil
 }
 
-// creditsOf is what a ledger entry added to the balance of its card.
+// creditsOf returns the signed balance change of a ledger entry.
 func creditsOf(rec *shard.Record) int64 {
 	if rec.Kind == shard.KindRedeem {
 		return -rec.Gift
@@ -199,7 +198,7 @@ func creditsOf(rec *shard.Record) int64 {
 	return rec.Gift
 }
 
-// TransactionOf renders a ledger entry; false for a record that moves no credits.
+// TransactionOf renders a ledger entry. It returns false if rec moves no credits.
 func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Transaction, bool) {
 	out := wire.Transaction{
 		ID:        e.core.Secret.FormatID(coupon.PrefixTransaction, rec.ID),
@@ -222,9 +221,9 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 	case rec.Kind == shard.KindExpire:
 		out.Type, operation = wire.PointsExpired, "AUTOMATIC"
 	case rec.Kind == shard.KindRedeem && rec.IsPast():
-		return out, false // the card came here with what was left
+		return out, false // the card was imported with its remaining balance
 	case rec.Kind == shard.KindRollback && rec.IsPast() && rec.Gift == 0:
-		return out, false // its order was changed, and the card has paid the same
+		return out, false // an order change left the payment as it was
 	case rec.Kind == shard.KindRedeem:
 		out.Type, operation = wire.CreditsRedemption, "AUTOMATIC"
 		out.Details.Redemption = &wire.IDRef{ID: e.knownID(rec)}

@@ -12,7 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// causeOf is why a request changes the money on a card. While a cluster has older nodes it stays unsaid: the money moves all the same.
+// causeOf classifies a balance change. While the cluster has older nodes, the change proceeds
+// without a cause.
 func (e *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) (shard.Cause, error) {
 	var cause shard.Cause
 	switch role, adds := c.Caller.Staff, req.Amount.Value > 0; {
@@ -39,8 +40,8 @@ func (e *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView
 var causeNames = map[shard.Cause]string{shard.CauseSale: wire.CauseSale, shard.CauseSaleEnded: wire.CauseSaleCanceled,
 	shard.CauseGoodwill: wire.CauseGoodwill, shard.CauseReplacement: wire.CauseReplacement}
 
-// nameSale completes what nameCause says by what other records know: which order has made a new card, and the shop's number of
-// an order. The holder of a card learns nothing of the order of its buyer.
+// nameSale extends nameCause with the order that sold the card. The card's owner does not see the
+// buyer's order.
 func (e *Offers) nameSale(c *core.Call, g *core.ShardGroup, rec *shard.Record, d *wire.TransactionDetails) error {
 	if core.AsShopper(c) != nil {
 		return nil
@@ -65,8 +66,8 @@ func (e *Offers) nameSale(c *core.Call, g *core.ShardGroup, rec *shard.Record, d
 	return nil
 }
 
-// saleThatMade is a record of the order that has sold a new card; zero for none. Only the deed says it, which one command
-// writes just behind the record of the card (S15).
+// saleThatMade returns a record of the order that sold a new card, or zero. It is named only by the
+// action record that the same command writes right after the card's (S15).
 func saleThatMade(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
 	var next shard.Record
 	if ok, err := Record(g, made.Seq+1, &next); !ok || next.Kind != shard.KindMessage || next.Ref != made.ID {
@@ -78,7 +79,7 @@ func saleThatMade(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
 	return coupon.ID{}, nil
 }
 
-// nameCause says in an entry of a ledger why its money has moved.
+// nameCause sets the cause of a ledger entry.
 func (e *Offers) nameCause(rec *shard.Record, d *wire.TransactionDetails) {
 	cause, order := rec.Cause()
 	if d.Cause = causeNames[cause]; order != (coupon.ID{}) {
@@ -89,8 +90,8 @@ func (e *Offers) nameCause(rec *shard.Record, d *wire.TransactionDetails) {
 	}
 }
 
-// WhyChanged is the cause and the reason of a change of a balance, by its id. The audit log keeps neither, since a reason may name a
-// customer. Both are empty for a change that is not known any more.
+// WhyChanged returns the cause and reason of a transaction, or empty strings if it is unknown. The
+// audit log stores neither, because a reason may contain personal data.
 func (e *Offers) WhyChanged(transaction string) (cause, reason string, err error) {
 	id, ok := e.core.Secret.ParseID(coupon.PrefixTransaction, transaction)
 	if !ok {

@@ -13,9 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// RedeemBatch redeems up to wire.BatchMax items, each on its own, and answers
-// all of them in order. Commands of one shard travel in as few log entries as
-// fit; a key that comes twice is answered the second time with the first's
+// RedeemBatch redeems up to wire.BatchMax independent items and returns their results in order.
+// Each shard's commands share as few log entries as possible. A repeated key replays the first
 // outcome.
 func (e *Offers) RedeemBatch(ctx context.Context, c core.Call, req *wire.BatchRequest, out *wire.BatchResponse) error {
 	if err := e.core.Allow(&c, core.RoleUser); err != nil {
@@ -96,8 +95,7 @@ func (b *batch) resolve(c core.Call, v catalog.View, item *wire.BatchItem) (*Red
 	return r, err
 }
 
-// lookAhead has the codes of all items come near before the first is looked at: each
-// would wait for memory by itself, together they wait about as long as one.
+// lookAhead loads the codes of all items into the CPU cache, so that their misses overlap.
 func (b *batch) lookAhead() {
 	hashes := make([]coupon.Hash, 0, len(b.items))
 	for _, g := range b.e.core.Shards {
@@ -111,8 +109,7 @@ func (b *batch) lookAhead() {
 	}
 }
 
-// decide finds what needs no log: a stored outcome, or a refusal. For most of the
-// others the command can be made at once.
+// decide resolves replays and declines, which need no log entry, and encodes most other commands.
 func (b *batch) decide(ctx context.Context, it *batchItem) {
 	if it.err != nil {
 		return
@@ -128,7 +125,7 @@ func (b *batch) decide(ctx context.Context, it *batchItem) {
 	}
 }
 
-// ProposeAll hands each shard its commands, in the order of the items.
+// proposeAll proposes each shard's commands in item order.
 func (b *batch) proposeAll(ctx context.Context) {
 	for _, g := range b.e.core.Shards {
 		var cmds [][]byte
@@ -148,8 +145,8 @@ func (b *batch) proposeAll(ctx context.Context) {
 	}
 }
 
-// together is how many of the commands are proposed at once: all of a usual batch. Those of
-// large orders could be more than the queue of a shard ever takes.
+// together returns how many commands to propose at once. A batch of large orders could exceed the
+// shard's queue.
 func together(cmds [][]byte) int {
 	size := 0
 	for i, cmd := range cmds {
@@ -174,7 +171,7 @@ func (b *batch) proposeSome(ctx context.Context, g *core.ShardGroup, cmds [][]by
 	}
 }
 
-// finish renders one item. What the shard wants to see again goes the single way.
+// finish renders one item, first retrying it on its own if necessary.
 func (b *batch) finish(ctx context.Context, c *core.Call, i int) wire.BatchResult {
 	it := &b.items[i]
 	if it.err == nil && it.again {

@@ -8,12 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// createCustomers makes the customers known whom the items bring along, in one step
-// for each shard and before any item is proposed. A creation inside an item's own
-// command would have the shard ask for another look at the next item of the same
-// customer, and that item would come after those behind it.
+// createCustomers creates the batch's new customers, one proposal per shard, before any item is
+// proposed. Creating a customer inline would force a retry of their next item and so reorder the
+// batch.
 //
-// What cannot be done here is left to the items, which say what is wrong.
+// Failures are left for the items to report.
 func (b *batch) createCustomers(ctx context.Context) {
 	seen := map[coupon.Hash]bool{}
 	for _, g := range b.e.core.Shards {
@@ -45,12 +44,12 @@ func (b *batch) createCustomers(ctx context.Context) {
 	}
 }
 
-// createdApart reports that a customer is to be created in a command of its own: one of
-// another shard than the code's, or one with a profile whom another item may bring
-// too, or whose key encrypts what the item says.
+// createdApart reports whether the customer must be created separately: they belong to another
+// shard, have a profile that another item may also carry, or their key is needed to encrypt the
+// item.
 func (r *CustomerRef) createdApart(code *core.ShardGroup, hasTexts bool) bool {
 	if r.nameless && r.group == code {
-		return false // no other item brings the same one
+		return false // no other item can name this customer
 	}
 	if r.Said == nil || r.ID != (coupon.ID{}) || r.name.ID != (coupon.ID{}) {
 		return false
@@ -59,7 +58,7 @@ func (r *CustomerRef) createdApart(code *core.ShardGroup, hasTexts bool) bool {
 	return !known && (r.group != code || r.Said.HasProfile() || hasTexts)
 }
 
-// createCommand is the command by which the item's customer is created, or nil.
+// createCommand returns the command that creates the item's customer, or nil.
 func (it *batchItem) createCommand() []byte {
 	r := it.r
 	who := r.E.recognise(coupon.ID{}, r.customer.Names(nil, r.C, r.E))

@@ -13,19 +13,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a sale gave beyond the limits is no redemption. It is a document of the project, one for each
-// order and code, with nothing of the customer. It follows from the answer, which a retry gets again: so what a crash has left
-// undone between the redemption and the list, the retry does.
+// The part of an offline sale that exceeds a limit is not a redemption. It is stored as one catalog
+// document per order and code, without customer data. The document is derived from the response, so
+// a retry completes it after a crash.
 
 var beyondKind = core.DocumentKind{Kind: catalog.DocumentBeyondLimit, Name: "sold_beyond_limit", Op: core.OpBeyondLimit, Invalid: wire.KeyInvalidPayload}
 
-// beyondMax bounds the list of a project to a tenth of the documents that a server has. The oldest entry that was dealt with makes room.
+// beyondMax bounds a project's entries. The oldest resolved entry is evicted.
 const beyondMax = catalog.DocumentsMax / 10
 
-// beyondEntry is the content of such a document.
 type beyondEntry struct {
 	wire.BeyondLimit
-	// InPart: the rest of what was given is a redemption.
+	// InPart is set if the rest of the amount was redeemed.
 	InPart bool `json:"in_part,omitempty"`
 }
 
@@ -35,14 +34,14 @@ func beyondOf(d *catalog.Document) (entry beyondEntry, err error) {
 	return entry, err
 }
 
-// BeyondLimitQuery asks for what was sold beyond the limit.
+// BeyondLimitQuery filters the list of over-limit sales.
 type BeyondLimitQuery struct {
 	Page
 	Status string // wire.BeyondOpen or wire.BeyondDone; "" for both
-	Order  string // its source id
+	Order  string // source ID
 }
 
-// BeyondLimit lists what shops have given, and what could not be redeemed.
+// BeyondLimit lists the amounts that offline sales granted but that could not be redeemed.
 func (e *Offers) BeyondLimit(ctx context.Context, c core.Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
 	show := func(_ catalog.View, d *catalog.Document) wire.BeyondLimit {
 		entry, err := beyondOf(d)
@@ -62,7 +61,7 @@ func (e *Offers) BeyondLimit(ctx context.Context, c core.Call, q BeyondLimitQuer
 	return ListDocuments(ctx, e, &c, beyondKind, q.Page, wire.ListData, match, show)
 }
 
-// UpdateBeyondLimit says whether somebody has dealt with an entry.
+// UpdateBeyondLimit resolves or reopens an over-limit entry.
 func (e *Offers) UpdateBeyondLimit(ctx context.Context, c core.Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
 	if req.Status != wire.BeyondOpen && req.Status != wire.BeyondDone {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "status", "must be OPEN or DONE")
@@ -83,16 +82,16 @@ func (e *Offers) UpdateBeyondLimit(ctx context.Context, c core.Call, id string, 
 	return &entry.BeyondLimit, OrNil(&c, err)
 }
 
-// madeSale is what the list needs of a request.
 type madeSale struct {
 	number   string
-	currency string // "" where the answer or the project says it
+	currency string // "" defaults to the response's or project's
 	named    []wire.Redeemable
 	at       wire.Time
 	isChange bool
 }
 
-// noteBeyond has the list say what the answer has left out of a sale, and adds those entries to the answer. added: one is new.
+// noteBeyond records the parts of a sale that were not redeemed and adds them to out. It reports
+// whether any entry is new.
 func (e *Offers) noteBeyond(ctx context.Context, c *core.Call, sale *madeSale, out *wire.RedeemResponse) (added bool, err error) {
 	out.BeyondLimit = nil
 	if !e.core.IsAlone() {
@@ -118,7 +117,7 @@ func (e *Offers) noteBeyond(ctx context.Context, c *core.Call, sale *madeSale, o
 	return added, OrNil(c, err)
 }
 
-// redemptionFor finds what an answer has redeemed of a code; nil for nothing.
+// redemptionFor returns a code's redemption in out, or nil.
 func (e *Offers) redemptionFor(p *catalog.Project, one *wire.Redeemable, out *wire.RedeemResponse) *wire.Redemption {
 	id := one.ID
 	if one.Object == wire.ObjectVoucher {
@@ -135,7 +134,7 @@ func (e *Offers) redemptionFor(p *catalog.Project, one *wire.Redeemable, out *wi
 	return nil
 }
 
-// beyond is the entry for one code of the sale; nil where all that it gave is redeemed. red is its redemption, if it has one.
+// beyond returns the entry for one code, or nil if it was fully redeemed. red may be nil.
 func (s *madeSale) beyond(p *catalog.Project, one *wire.Redeemable, red *wire.Redemption, out *wire.RedeemResponse) *beyondEntry {
 	given := givenFor(one)
 	entry := &beyondEntry{InPart: red != nil, BeyondLimit: wire.BeyondLimit{OrderSourceID: s.number, Code: one.ID, RelatedObjectType: one.Object,
@@ -149,7 +148,7 @@ func (s *madeSale) beyond(p *catalog.Project, one *wire.Redeemable, red *wire.Re
 				continue
 			}
 			entry.Key, entry.Message = left.Result.Details.Key, left.Result.Details.Message
-			// Details of a rule may tell of the customer, and those of an unknown code have it whole.
+			// Rule details may contain customer data, and not-found details contain the full code.
 			if why := left.Result.Error; why != nil && why.ValidationRuleID == "" && why.Key != wire.KeyNotFound {
 				entry.Details = why.Details
 			}
@@ -171,7 +170,7 @@ func (s *madeSale) beyond(p *catalog.Project, one *wire.Redeemable, red *wire.Re
 	return entry
 }
 
-// beyondKey is the same for all requests that name a code for an order.
+// beyondKey returns the document key for an order and code.
 func (e *Offers) beyondKey(p *catalog.Project, number string, one *wire.Redeemable) string {
 	h := e.core.KeyHash(p.Ordinal, core.OpBeyondLimit, fmt.Sprintf("%q %q", number, foldedCode(p, one.ID)))
 	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
@@ -181,8 +180,8 @@ func (e *Offers) findBeyond(v catalog.View, p *catalog.Project, number string, o
 	return v.DocumentByRef(p.Ordinal, beyondKind.Kind, e.beyondKey(p, number, one))
 }
 
-// putBeyond has the list contain want, and makes want the entry as it stands there. One that is there changes only if the
-// order has: then it is open again.
+// putBeyond stores want and updates it to the stored value. An existing entry changes, and is
+// reopened, only if the order has changed.
 func (e *Offers) putBeyond(ctx context.Context, c *core.Call, p *catalog.Project, one *wire.Redeemable, want *beyondEntry, replayed bool) (isNew bool, err error) {
 	for range core.EditAttemptsMax {
 		d, there := e.findBeyond(e.core.Catalog.View(), p, want.OrderSourceID, one)
@@ -209,7 +208,7 @@ func (e *Offers) putBeyond(ctx context.Context, c *core.Call, p *catalog.Project
 	return isNew, core.Fail(c, wire.KeyUnavailable, "Too many concurrent requests for this order; try again")
 }
 
-// dropBeyond takes out an entry which says that nothing was redeemed of a code that was: two requests have met.
+// dropBeyond removes the entry of a code that a concurrent request did redeem.
 func (e *Offers) dropBeyond(ctx context.Context, p *catalog.Project, number string, one *wire.Redeemable) error {
 	d, there := e.findBeyond(e.core.Catalog.View(), p, number, one)
 	if !there {
@@ -227,7 +226,7 @@ func (e *Offers) makeRoomBeyond(ctx context.Context, c *core.Call, p *catalog.Pr
 		return nil
 	}
 	done := v.ListDocuments(beyondKind.Kind, catalog.Query[catalog.Document]{Project: p.Ordinal, Limit: 1, Match: func(d *catalog.Document) bool {
-		entry, _ := beyondOf(d) // one that cannot be read stays
+		entry, _ := beyondOf(d) // unreadable entries are not evicted
 		return entry.Status == wire.BeyondDone
 	}})
 	if len(done.Items) == 0 {

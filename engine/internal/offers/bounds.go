@@ -8,23 +8,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a shard cannot read ends the process on every replica, because skipping a
-// committed command would fork the ledger. So whatever a caller says is held
-// against the bounds of the commands here, before anything is proposed (P10).
+// An undecodable command stops every replica, because skipping it would fork the ledger. All input
+// is therefore checked against the command limits before it is proposed (P10).
 
-// encryptedBytesMax is what a customer's source id and profile may take, encrypted.
+// encryptedBytesMax bounds a customer's encrypted source ID and profile.
 const encryptedBytesMax = 8 << 10
 
-// CommandBytesMax is what one command may take. The largest are orders, with many codes that
-// do something to many lines: 256 KiB of lines and metadata, and 30 codes that say of each
-// of 500 lines what they did to it, which is less than 16 KiB a code. What gives an order
-// back later is smaller: it brings along neither lines nor texts.
+// CommandBytesMax bounds one command. The largest is an order with 256 KiB of lines and metadata
+// and 30 codes, each needing under 16 KiB for 500 lines. Rollbacks carry neither lines nor strings
+// and are smaller.
 const CommandBytesMax = 1 << 20
 
-// batchProposedMax is what a batch proposes at once, an eighth of a shard's queue.
+// batchProposedMax bounds one proposal of a batch to an eighth of a shard's queue.
 const batchProposedMax = 1 << 20
 
-// checkSpec bounds what a code says of itself.
+// checkSpec checks the sizes of a code's fields.
 func checkSpec(c *core.Call, sp *shard.Spec) error {
 	for _, f := range [...]struct {
 		name  string
@@ -43,8 +41,8 @@ func checkSpec(c *core.Call, sp *shard.Spec) error {
 	return nil
 }
 
-// checkLimits bounds how often a code may be used. A limit is at least 1, or
-// shard.Unlimited; per customer 0 means that there is none.
+// checkLimits validates redemption limits. limit is at least 1 or shard.Unlimited; a perCustomer of
+// 0 means none.
 func checkLimits(c *core.Call, key, path string, limit, perCustomer int64) error {
 	if limit != shard.Unlimited && (limit < 1 || limit > coupon.IntMax) {
 		return core.Field(c, key, path+"redemption.quantity", "must be at least 1, or null for no limit")

@@ -14,20 +14,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// No redemption overtakes the change of a branch or a till: once one is closed or moved, nothing counts where it was (P7).
+// Changes to stores and registers are fenced, so no redemption counts at a location after it is
+// closed or moved (P7).
 var (
 	branchKind = core.DocumentKind{Kind: catalog.DocumentBranch, Name: "branch", Op: core.OpBranch, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 	tillKind   = core.DocumentKind{Kind: catalog.DocumentTill, Name: "till", Op: core.OpTill, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 )
 
 const (
-	// spotsMax bounds the branches of a project, and its tills: who is at which is found anew after each change of the catalog.
+	// spotsMax bounds a project's stores and its registers, because their index is rebuilt after
+	// each catalog change.
 	spotsMax = 5000
-	// tillCallersMax bounds the keys of a till, and its cashiers.
+	// tillCallersMax bounds a register's keys and its cashiers.
 	tillCallersMax = 100
 )
 
-// PutBranch changes the branch that ref names. Without ref it creates one, or changes the one with that source id.
+// PutBranch updates the store named by ref. Without ref it upserts by source ID.
 func (e *Offers) PutBranch(ctx context.Context, c core.Call, ref string, req *wire.BranchPut) (*wire.Branch, error) {
 	d, err := e.putSpot(ctx, &c, branchKind, Upsert{ref: ref, Key: req.SourceID, Said: req}, req.Name, req.Active, nil)
 	if err != nil {
@@ -37,7 +39,7 @@ func (e *Offers) PutBranch(ctx context.Context, c core.Call, ref string, req *wi
 	return &out, nil
 }
 
-// PutTill is PutBranch for a till.
+// PutTill is PutBranch for a register.
 func (e *Offers) PutTill(ctx context.Context, c core.Call, ref string, req *wire.TillPut) (*wire.Till, error) {
 	u := Upsert{ref: ref, Key: req.SourceID, Said: req}
 	d, err := e.putSpot(ctx, &c, tillKind, u, req.Name, req.Active, func(till *core.SpotContent) (err error) {
@@ -62,7 +64,7 @@ func (e *Offers) PutTill(ctx context.Context, c core.Call, ref string, req *wire
 	return &out, nil
 }
 
-// putSpot writes what branches and tills have in common; more is the rest.
+// putSpot writes the fields common to stores and registers. more sets the rest.
 func (e *Offers) putSpot(ctx context.Context, c *core.Call, k core.DocumentKind, u Upsert, name string, active wire.Opt[bool], more func(*core.SpotContent) error) (*catalog.Document, error) {
 	if err := e.core.Admit(ctx, c, core.RoleAdmin); err != nil {
 		return nil, err
@@ -88,7 +90,7 @@ func (e *Offers) putSpot(ctx context.Context, c *core.Call, k core.DocumentKind,
 	return e.UpsertDocument(ctx, c, k, u)
 }
 
-// callersOfTill checks who comes to a till anew: she is known, and at no other one.
+// callersOfTill verifies that each added caller exists and belongs to no other register.
 func (e *Offers) callersOfTill(c *core.Call, v catalog.View, field string, had []string, said wire.Opt[[]string]) ([]string, error) {
 	if !said.Set {
 		return had, nil
@@ -97,7 +99,7 @@ func (e *Offers) callersOfTill(c *core.Call, v catalog.View, field string, had [
 	if len(ids) > tillCallersMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, field, fmt.Sprintf("has more than %d entries", tillCallersMax))
 	}
-	team, _ := v.ProjectByRef(DefaultProject) // one team is for all projects
+	team, _ := v.ProjectByRef(DefaultProject) // the team spans all projects
 	for _, id := range ids {
 		if slices.Contains(had, id) {
 			continue
@@ -116,7 +118,7 @@ func (e *Offers) callersOfTill(c *core.Call, v catalog.View, field string, had [
 	return ids, nil
 }
 
-// Branch reads a branch by its id or source id.
+// Branch returns a store by ID or source ID.
 func (e *Offers) Branch(ctx context.Context, c core.Call, ref string) (*wire.Branch, error) {
 	d, err := e.core.FindDocument(ctx, &c, branchKind, ref, core.RoleViewer)
 	if err != nil {
@@ -126,12 +128,12 @@ func (e *Offers) Branch(ctx context.Context, c core.Call, ref string) (*wire.Bra
 	return &out, nil
 }
 
-// Branches lists branches, also those that are closed.
+// Branches lists stores, including closed ones.
 func (e *Offers) Branches(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Branch], error) {
 	return ListDocuments(ctx, e, &c, branchKind, p, wire.ListData, nil, e.renderBranch)
 }
 
-// Till reads a till by its id or source id.
+// Till returns a register by ID or source ID.
 func (e *Offers) Till(ctx context.Context, c core.Call, ref string) (*wire.Till, error) {
 	d, err := e.core.FindDocument(ctx, &c, tillKind, ref, core.RoleViewer)
 	if err != nil {
@@ -141,7 +143,7 @@ func (e *Offers) Till(ctx context.Context, c core.Call, ref string) (*wire.Till,
 	return &out, nil
 }
 
-// Tills lists tills, also those that are closed.
+// Tills lists registers, including closed ones.
 func (e *Offers) Tills(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Till], error) {
 	return ListDocuments(ctx, e, &c, tillKind, p, wire.ListData, nil, e.renderTill)
 }
@@ -157,7 +159,7 @@ func (e *Offers) renderTill(_ catalog.View, d *catalog.Document) wire.Till {
 		MemberIDs: append([]string{}, content.Members...), Active: !content.Closed, CreatedAt: wire.Time(d.Created)}
 }
 
-// spotIDs are the ids of a branch and a till; "" for none.
+// spotIDs returns the store and register IDs of a location; "" means none.
 func spotIDs(v catalog.View, at shard.Spot) (branch, till string) {
 	if at.Branch == 0 {
 		return "", ""

@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// DaySums says what was redeemed, sold and undone on a day of the project's time zone, by branch and by till. date is as
-// 2026-11-30; "" is today.
+// DaySums totals a day's redemptions, sales and rollbacks by store and register, in the project's
+// time zone. date has the form 2026-11-30; "" means today.
 func (e *Offers) DaySums(ctx context.Context, c core.Call, date string) (*wire.DaySums, error) {
 	if _, _, err := e.BeginList(ctx, &c); err != nil {
 		return nil, err
@@ -23,8 +23,8 @@ func (e *Offers) DaySums(ctx context.Context, c core.Call, date string) (*wire.D
 	return e.daySums(ctx, &c, date, func(views.TakingsOf) bool { return true })
 }
 
-// TillDay is DaySums of today for the caller's own till, also if that is closed. A member of the team who is at none
-// gets what she has done herself, and a key no rows.
+// TillDay returns today's totals for the caller's register, even if it is closed. Without a
+// register, a team member gets their own totals and an API key gets no rows.
 func (e *Offers) TillDay(ctx context.Context, c core.Call) (*wire.DaySums, error) {
 	if _, _, err := e.BeginList(ctx, &c); err != nil {
 		return nil, err
@@ -97,7 +97,8 @@ func (e *Offers) dayRow(v catalog.View, p *catalog.Project, of views.TakingsOf, 
 	return row
 }
 
-// sumRows makes one row of those that are the same without what forget takes away. They come by names, and what has none last.
+// sumRows merges rows that are equal once the callback has cleared some fields. The result is
+// sorted by name, unnamed rows last.
 func sumRows(rows []wire.DayRow, forget func(*wire.DayRow)) []wire.DayRow {
 	rows = slices.Clone(rows)
 	for i := range rows {

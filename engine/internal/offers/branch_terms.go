@@ -14,17 +14,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a campaign says of branches: where its codes hold, and what each branch may give. Both need a branch, which older
-// nodes cannot have: so they never meet either.
+// A campaign can be restricted to stores and have per-store budgets. Both require a store, which
+// older nodes cannot have, so they never see either.
 
 const (
-	// campaignBranchesMax bounds the branches that a campaign names: a redemption looks through them.
+	// campaignBranchesMax bounds a campaign's stores, which each redemption scans.
 	campaignBranchesMax = 1000
-	// branchesNamedMax is how many of them a refusal names.
+	// branchesNamedMax bounds the stores listed in a decline.
 	branchesNamedMax = 10
 )
 
-// compileBranches returns the ids of the branches that a request names by ids or source ids.
+// compileBranches resolves store IDs and source IDs to IDs.
 func (e *Offers) compileBranches(c *core.Call, refs []string) (ids []string, err error) {
 	if len(refs) > campaignBranchesMax {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "branch_ids", fmt.Sprintf("has more than %d entries", campaignBranchesMax))
@@ -42,13 +42,14 @@ func (e *Offers) compileBranches(c *core.Call, refs []string) (ids []string, err
 	return ids, nil
 }
 
-// patchBranches is what a change says of them. Nothing is said where none stays none, so that older nodes can read it.
+// patchBranches returns the patch for a campaign's stores. It is unset if the list stays empty, so
+// that older nodes can decode the command.
 func (e *Offers) patchBranches(c *core.Call, m *catalog.Campaign, said wire.Opt[[]string]) (catalog.Patch[[]string], error) {
 	ids, err := e.compileBranches(c, said.Value)
 	return PatchOf(wire.Opt[[]string]{Value: ids, Set: said.Set && len(ids)+len(m.Branches) > 0, Null: len(ids) == 0}), err
 }
 
-// compileBranchLimit keeps the branch that a limit is for as its identifier.
+// compileBranchLimit stores a limit's store ID as its identifier.
 func (e *Offers) compileBranchLimit(c *core.Call, path string, w *wire.CampaignLimit, l *catalog.Limit) error {
 	v := e.core.Catalog.View()
 	d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentBranch, w.BranchID)
@@ -67,8 +68,9 @@ func (e *Offers) compileBranchLimit(c *core.Call, path string, w *wire.CampaignL
 	return nil
 }
 
-// limitOfBranch is a limit with ScopePerBranch as it holds for one, or nil. One that names the branch takes the place of that
-// for all, and goes on with its count. What is redeemed in no branch counts as one more, whose id is "" here, and NoBranch in a limit.
+// limitOfBranch returns a ScopePerBranch limit as it applies to one store, or nil. A store-specific
+// limit overrides the general one and shares its counter. Redemptions outside any store count as
+// one more store: "" here, NoBranch in a limit.
 func limitOfBranch(all []catalog.Limit, l *catalog.Limit, branch string) *catalog.Limit {
 	branch = cmp.Or(branch, wire.NoBranch)
 	replaces := func(own catalog.Limit) bool {
@@ -82,15 +84,15 @@ func limitOfBranch(all []catalog.Limit, l *catalog.Limit, branch string) *catalo
 	return &counted
 }
 
-// findSpot finds where the caller is, in the catalog that the request is evaluated with.
+// findSpot resolves the caller's location in the loaded catalog version.
 func (ld *loader) findSpot() (err error) {
 	ld.at, err = ld.E.core.SpotOf(ld.C, ld.View)
 	ld.branch, _ = spotIDs(ld.View, ld.at)
 	return err
 }
 
-// isElsewhere reports a code that does not hold where the caller is. A customer on her own page, and the check of a
-// campaign, are nowhere yet. What a list brings back after a restore has happened.
+// isElsewhere reports whether the code is invalid at the caller's store. Portal lookups and
+// preflight checks have no location. Imported and reconciled redemptions have already happened.
 func (ld *loader) isElsewhere(p *redeemable) bool {
 	if p.campaign == nil || len(p.campaign.Branches) == 0 || ld.assume.Campaign != nil || ld.req.Past || ld.listed() != nil {
 		return false
@@ -105,7 +107,6 @@ func (ld *loader) isElsewhere(p *redeemable) bool {
 	return !slices.Contains(p.campaign.Branches, ld.branch)
 }
 
-// branchNames are those of the open branches of a campaign, and of the closed ones.
 func (in *input) branchNames(m *catalog.Campaign) (open, closed []string) {
 	for _, id := range m.Branches {
 		d, _ := in.View.DocumentByRef(m.Project, catalog.DocumentBranch, id)
@@ -118,7 +119,6 @@ func (in *input) branchNames(m *catalog.Campaign) (open, closed []string) {
 	return open, closed
 }
 
-// whereItHolds names the open branches of a campaign.
 func (in *input) whereItHolds(m *catalog.Campaign) string {
 	names, _ := in.branchNames(m)
 	if len(names) == 0 {
@@ -130,13 +130,13 @@ func (in *input) whereItHolds(m *catalog.Campaign) string {
 	return "This code is only valid at these stores: " + strings.Join(names, ", ")
 }
 
-// BranchBudgets lists the open branches in which the codes of a campaign hold, with what each has taken of its limits.
+// BranchBudgets lists the open stores where a campaign is valid, with their limit usage.
 func (e *Offers) BranchBudgets(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.BranchBudget], error) {
 	m, err := e.FindCampaign(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	v, g := e.core.Catalog.View(), e.core.Shards[0] // one shard has such limits
+	v, g := e.core.Catalog.View(), e.core.Shards[0] // these limits require a single shard
 	if err := e.core.Current(ctx, &c, g.Log); err != nil {
 		return nil, err
 	}
@@ -163,7 +163,6 @@ func (e *Offers) BranchBudgets(ctx context.Context, c core.Call, campaign string
 	return out, nil
 }
 
-// usageOf is how much of a limit is taken. subject is as in TakeOf.
 func (e *Offers) usageOf(c *catalog.Campaign, l *limit, subject string) wire.LimitUsage {
 	take := e.TakeOf(l, &shard.CodeView{Campaign: c.Ordinal}, subject)
 	m := e.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Campaign reads a campaign by name or id, linearizably.
+// Campaign returns a campaign by name or ID. The read is linearizable.
 func (e *Offers) Campaign(ctx context.Context, c core.Call, ref string) (*wire.Campaign, error) {
 	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
@@ -36,9 +36,8 @@ func (e *Offers) FindCampaign(ctx context.Context, c *core.Call, ref, role strin
 	return campaign, nil
 }
 
-// findToSwitch is FindCampaign for a change that the catalog remembers in the name
-// of the project. With a key the campaign may be gone since: then the body names
-// none, and the catalog answers from the receipt or not at all (P3).
+// findToSwitch is FindCampaign for an idempotent change. If the call has a key and the campaign is
+// gone, it returns a placeholder, so that the catalog can still replay the receipt (P3).
 func (e *Offers) findToSwitch(ctx context.Context, c *core.Call, ref string) (*catalog.Campaign, error) {
 	campaign, err := e.FindCampaign(ctx, c, ref, core.RoleUser)
 	if c.Key != "" && core.IsKey(err, wire.KeyNotFound) {
@@ -50,10 +49,10 @@ func (e *Offers) findToSwitch(ctx context.Context, c *core.Call, ref string) (*c
 // noCampaign is an ordinal that no campaign has.
 const noCampaign = math.MaxUint32
 
-// UpdateCampaign changes the fields that the request names and no others. When
-// it returns, redemptions follow the new ones on every node (P7).
+// UpdateCampaign applies a partial update. When it returns, the update is in effect on every node
+// (P7).
 func (e *Offers) UpdateCampaign(ctx context.Context, c core.Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
-	plain := *req // of which copy the request was made is no part of what it asks for
+	plain := *req // the copy's timestamps are not part of the fingerprint
 	plain.UpdatedAt, plain.CreatedAt = wire.Opt[wire.Time]{}, wire.Opt[wire.Time]{}
 	said := struct {
 		Ref string
@@ -88,8 +87,8 @@ func (e *Offers) UpdateCampaign(ctx context.Context, c core.Call, ref string, re
 	return nil, core.Fail(&c, wire.KeyUnavailable, "The campaign was modified concurrently; try again")
 }
 
-// updateOf is the catalog's form of an update of the campaign as it was read. With an
-// error it still says which campaign and what kind of change.
+// updateOf converts an update to a catalog command. Even on error, the command identifies the
+// campaign.
 func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) (*catalog.UpdateCampaign, error) {
 	zoned := &catalog.Campaign{TimeZone: req.TimeZone.Or(campaign.TimeZone)}
 	e.SettleDaysOf(ProjectOf(c, e.core.Catalog.View()), zoned, &req.StartDate.Value, &req.ExpirationDate.Value)
@@ -207,11 +206,12 @@ func patchTimeOf(w wire.Opt[wire.Time]) catalog.Patch[int64] {
 	return PatchOf(wire.Opt[int64]{Value: int64(w.Value), Set: w.Set, Null: w.Null})
 }
 
-// campaignChanged raises the fence that a change owes and renders the campaign that
-// was changed, which for a retry may be gone.
+// campaignChanged raises a change's fence and renders the campaign, which on a retry may have been
+// deleted.
 func (e *Offers) campaignChanged(ctx context.Context, c *core.Call, ref string, reply catalog.Reply, err error) (*wire.Campaign, error) {
 	var said *wire.Error
-	if errors.As(err, &said) && said.Key == wire.KeyResourceNotFound && said.ResourceID == "" { // else it names what is missing
+	// otherwise err names the missing object
+	if errors.As(err, &said) && said.Key == wire.KeyResourceNotFound && said.ResourceID == "" {
 		return nil, core.Missing(c, "campaign", ref)
 	}
 	if err != nil {
@@ -224,8 +224,8 @@ func (e *Offers) campaignChanged(ctx context.Context, c *core.Call, ref string, 
 	return e.RenderCampaign(v, v.Campaign(reply.Ordinal)), nil
 }
 
-// SetCampaignEnabled switches a campaign. When it returns off, no redemption of
-// any of its codes that comes later passes, on any node (P7).
+// SetCampaignEnabled enables or disables a campaign. Once a disable returns, no node redeems its
+// codes (P7).
 func (e *Offers) SetCampaignEnabled(ctx context.Context, c core.Call, ref string, on bool) (*wire.Campaign, error) {
 	campaign, err := e.findToSwitch(ctx, &c, ref)
 	if err != nil {
@@ -248,7 +248,7 @@ func (e *Offers) CodesOf(campaign *catalog.Campaign) (n int64) {
 	return n
 }
 
-// IsShared reports a campaign whose code is for everybody: who gets it does not have it alone.
+// IsShared reports whether a campaign has one code that all customers share.
 func IsShared(c *catalog.Campaign) bool {
 	return c.Type == wire.CampaignStandalone && len(c.Referral) == 0 && c.Voucher.Type == wire.VoucherDiscount && c.Voucher.Quantity != 1 && !c.Voucher.HolderOnly
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// DeleteCampaign ends a campaign and its codes. Redemptions stay. What is left to
-// do after the fences is the job's, which the answer names.
+// DeleteCampaign deletes a campaign and its codes but not their redemptions. The returned job does
+// the work that remains after the fences are raised.
 func (e *Offers) DeleteCampaign(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
 	campaign, err := e.findToSwitch(ctx, &c, ref)
 	if err != nil {
@@ -30,13 +30,13 @@ func (e *Offers) DeleteCampaign(ctx context.Context, c core.Call, ref string) (*
 		return nil, err
 	}
 	if err := e.endCampaign(ctx, &c, reply.Job); err != nil {
-		e.core.KickFences() // it is deleted; the job is taken up again
+		e.core.KickFences() // the job will be resumed
 	}
 	return &wire.Accepted{AsyncActionID: reply.JobID}, nil
 }
 
-// endCampaign tells every shard that a campaign is over and finishes the job
-// that stands for it. A start after a crash does it again.
+// endCampaign propagates a deletion to every shard and finishes its job. It is repeated after a
+// crash.
 func (e *Offers) endCampaign(ctx context.Context, c *core.Call, ordinal uint32) error {
 	job := e.core.Catalog.View().Job(ordinal)
 	if job == nil || job.Status.Finished() {
@@ -65,7 +65,6 @@ func (e *Offers) endCampaign(ctx context.Context, c *core.Call, ordinal uint32) 
 	return nil
 }
 
-// endCampaigns ends those whose deletion did not come to its end.
 func (e *Offers) endCampaigns(ctx context.Context) {
 	for _, j := range e.core.Catalog.View().ActiveJobs() {
 		if j.Kind != wire.AsyncCampaignDelete {

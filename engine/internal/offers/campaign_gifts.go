@@ -10,18 +10,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// giftSums are what the cards of a campaign paid. A campaign has one currency, and a card that is added to it may have another.
+// giftSums totals the payments of a campaign's cards, some of which may be in other currencies.
 type giftSums struct {
 	currency string // of the campaign's cards, or of the project
-	// others are sums in other currencies over the whole time, less what was given back. With them own has what cards in the
-	// campaign's currency paid between each two edges.
+	// others holds the totals in other currencies, net of refunds. If there are any, own holds the
+	// campaign currency's total for each interval.
 	others []wire.CurrencyAmount
 	own    []views.Moved
 }
 
 func (s *giftSums) several() bool { return s.own != nil }
 
-// campaignGifts sums up between edges, as Views.Spans does. Most campaigns have cards in one currency, and counts of those.
+// campaignGifts totals card payments between edges, like Views.Spans. Single-currency campaigns use
+// their counters instead.
 func (e *Offers) campaignGifts(c *core.Call, campaign *catalog.Campaign, edges []int64) (out giftSums, err error) {
 	out.currency = cardCurrency(ProjectOf(c, e.core.Catalog.View()), campaign)
 	q := views.LiabilityQuery{Project: campaign.Project, Campaign: campaign.Ordinal, From: edges[0], Until: edges[len(edges)-1]}

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// compileTerms checks what a campaign says of limits and reservations. voucherType is
-// that of its codes: a limit of what they never take would hold nothing.
+// compileTerms validates a campaign's limits and reservation settings. It rejects measures that
+// codes of voucherType never consume.
 func (e *Offers) compileTerms(c *core.Call, voucherType string, t *wire.CampaignTerms) ([]catalog.Limit, error) {
 	if err := e.CheckZone(c, wire.KeyInvalidCampaignParams, "time_zone", t.TimeZone); err != nil {
 		return nil, err
@@ -80,7 +80,6 @@ func (e *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.Ca
 	return out, nil
 }
 
-// limitMeasure is one of the numbers that a limit may have.
 type limitMeasure struct {
 	name string
 	most *wire.Opt[int64]

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// compileVoucherPatch reads what an update changes of the codes of a campaign: their discount,
-// their limits, and what cards that are made from now on begin with.
+// compileVoucherPatch compiles an update of a campaign's discount, code limits and initial card
+// balance.
 func (e *Offers) compileVoucherPatch(c *core.Call, campaign *catalog.Campaign, w *wire.CampaignVoucher) (p catalog.VoucherPatch, err error) {
 	const key = wire.KeyInvalidCampaignParams
 	now := e.RenderCampaignVoucher(campaign)
@@ -83,7 +83,7 @@ func (e *Offers) compileVoucherPatch(c *core.Call, campaign *catalog.Campaign, w
 	return p, err
 }
 
-// patchBlank reads what else can change of a draft without codes.
+// patchBlank compiles the fields that can change only in a draft without codes.
 func (e *Offers) patchBlank(c *core.Call, now, w *wire.CampaignVoucher, p *catalog.VoucherPatch) error {
 	if w.HolderOnly.Set {
 		p.HolderOnly = catalog.Set(w.HolderOnly.Or(false))
@@ -96,7 +96,7 @@ func (e *Offers) patchBlank(c *core.Call, now, w *wire.CampaignVoucher, p *catal
 	return err
 }
 
-// campaignShown is what decides about the codes of a campaign.
+// campaignShown returns the campaign fields that affect redemption.
 func (e *Offers) campaignShown(m *catalog.Campaign) any {
 	return struct {
 		Voucher, Limits, Schedule, Publishing any
@@ -107,7 +107,6 @@ func (e *Offers) campaignShown(m *catalog.Campaign) any {
 	}{e.RenderCampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.Branches}
 }
 
-// editOf begins an update of a campaign.
 func (e *Offers) editOf(m *catalog.Campaign) *Edit {
 	s := &Edit{Kind: "campaign", ID: m.ID, Updated: wire.Time(m.Updated), Was: e.campaignShown(m)}
 	if m.Updated == m.Created {
@@ -116,7 +115,7 @@ func (e *Offers) editOf(m *catalog.Campaign) *Edit {
 	return s
 }
 
-// guardCampaign refuses an update that would put the campaign back to what an older copy of it says.
+// guardCampaign rejects an update that would revert the campaign to a stale copy.
 func (e *Offers) guardCampaign(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {
 	if !body.Decides(campaign) {
 		return nil
@@ -125,8 +124,8 @@ func (e *Offers) guardCampaign(c *core.Call, campaign *catalog.Campaign, req *wi
 	return e.GuardCopy(c, e.editOf(campaign), &copied, e.campaignShown(body.On(campaign)))
 }
 
-// campaignNotices says what the new limits of a campaign mean for what was redeemed before. was
-// is the campaign before the update.
+// campaignNotices describes how updated limits interact with earlier redemptions. was is the
+// previous version.
 func (e *Offers) campaignNotices(ctx context.Context, c *core.Call, was *catalog.Campaign, ordinal uint32, body *catalog.UpdateCampaign) (out []string) {
 	now := e.core.Catalog.View().Campaign(ordinal)
 	if now == nil || now.Deleted != 0 {

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CampaignTotals is CampaignSummary in the shape of Voucherify's description.
+// CampaignTotals is CampaignSummary in Voucherify's format.
 func (e *Offers) CampaignTotals(ctx context.Context, c core.Call, ref string) (*wire.CampaignTotals, error) {
 	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {

@@ -7,14 +7,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order that is cancelled redeems nothing: one that says so itself, and one that the shop has
-// written down as cancelled, whatever the request says of it.
+// A cancelled order redeems nothing, whether the request or the stored order has that status.
 
-// isCancelled reports an order that redeems nothing: it is over.
 func (in *input) isCancelled() bool { return in.cancelled || saysCancelled(in.req) }
 
-// isOverFor reports an answer that was another key's, of an order that is cancelled: whoever comes with a
-// new key wants to redeem.
+// isOverFor reports whether rec must not be replayed: the order is cancelled, and a new key means a
+// new redemption.
 func (ld *loader) isOverFor(rec *shard.Record) bool {
 	return ld.id.IsKeyed() && rec.Key != ld.id.Key && ld.isCancelled() && !ld.req.Past
 }
@@ -23,7 +21,7 @@ func saysCancelled(req *wire.RedeemRequest) bool {
 	return req.Order != nil && req.Order.Status == wire.OrderCanceled
 }
 
-// readCancelled finds out whether the shop has cancelled the order of the request.
+// readCancelled checks whether the stored order is cancelled.
 func (ld *loader) readCancelled(ctx context.Context) error {
 	ld.cancelled = false
 	for i, g := range ld.E.core.Shards {
@@ -58,7 +56,7 @@ func (ld *loader) readCancelled(ctx context.Context) error {
 	return nil
 }
 
-// cancelledOrder says where it is said that the order is cancelled.
+// cancelledOrder returns the field and message of the decline for a cancelled order.
 func (in *input) cancelledOrder() (field, details string) {
 	switch {
 	case saysCancelled(in.req):

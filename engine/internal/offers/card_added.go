@@ -10,10 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A customer may put a gift card in her own name if she knows its code and its PIN. She may have stolen it, too. So its
-// publication has a name by which it is known again, and the card that replaces it is not hers by itself.
+// A customer can add a gift card to their account with its code and PIN. The card may be stolen, so
+// the publication gets a recognizable source ID, and a replacement card does not inherit that
+// owner.
 
-// CardToAdd finds the card that a customer has typed: one that is hers, or can become so.
+// CardToAdd returns the card that a customer entered, if they own it or may add it.
 func (e *Offers) CardToAdd(ctx context.Context, c *core.Call, req *wire.PortalCardAdd) (*shard.CodeView, error) {
 	code, err := e.codeMeant(c, strings.TrimSpace(req.Code))
 	if err != nil {
@@ -23,7 +24,7 @@ func (e *Offers) CardToAdd(ctx context.Context, c *core.Call, req *wire.PortalCa
 	if err != nil && !core.IsKey(err, wire.KeyNotFound) {
 		return nil, err
 	}
-	fits := err == nil && !ref.Query.ByPlace && e.mayBeAdded(&l.View, core.AsShopper(c).Customer) // an id is no secret
+	fits := err == nil && !ref.Query.ByPlace && e.mayBeAdded(&l.View, core.AsShopper(c).Customer) // IDs are not secret
 	if fits && !l.View.PIN.IsZero() {
 		tried := triedPIN{outcome: coupon.PINRequired}
 		if strings.TrimSpace(req.PIN) != "" && !e.pinWaits(&l.View) {
@@ -39,28 +40,29 @@ func (e *Offers) CardToAdd(ctx context.Context, c *core.Call, req *wire.PortalCa
 	return &l.View, nil
 }
 
-// codeMeant is the one code that has the characters of a text, whatever its blanks and dashes. Of several none is chosen: a
-// request tries its PIN on one card.
+// codeMeant resolves text to a code, ignoring spaces and dashes. An ambiguous match is not
+// resolved, so that a request tries its PIN on one card only.
 func (e *Offers) codeMeant(c *core.Call, text string) (string, error) {
 	v := e.core.Catalog.View()
 	found, err := e.readOut(c, v, ProjectOf(c, v), text)
-	if err != nil || len(found) != 1 || !strings.EqualFold(AsSaid(found[0].Code), AsSaid(text)) { // not one that an id has found
+	// ignore matches by ID
+	if err != nil || len(found) != 1 || !strings.EqualFold(AsSaid(found[0].Code), AsSaid(text)) {
 		return text, err
 	}
 	return found[0].Code, nil
 }
 
-// RefuseToAdd is the same whatever stands against a card, and counts as a wrong guess. It counts the text as it was typed:
-// two spellings that were one guess would tell that the card exists.
+// RefuseToAdd returns the same error for every cause and counts a wrong guess. It counts the text
+// as typed, because merging two spellings would reveal that the card exists.
 func (e *Offers) RefuseToAdd(c *core.Call, req *wire.PortalCardAdd) error {
 	typed := e.ResolveText(ProjectOf(c, e.core.Catalog.View()), strings.TrimSpace(req.Code), nil)
 	e.Above.WrongGuess(c, e.guess(&typed, req.PIN))
 	return core.Fail(c, wire.KeyNotApplicable, "")
 }
 
-// mayBeAdded leaves out a blank card, which somebody else is going to buy, and one whose holder only the shop names. A
-// campaign's activity_duration_after_publishing would shorten its life. Without a PIN whoever has seen or guessed a code could take
-// the card, and the answer would tell which codes exist.
+// mayBeAdded excludes empty cards, which are yet to be sold, owner-only cards, and cards that
+// activity_duration_after_publishing would expire sooner. A PIN is required: otherwise a seen or
+// guessed code could be claimed, and the response would reveal which codes exist.
 func (e *Offers) mayBeAdded(v *shard.CodeView, customer coupon.ID) bool {
 	switch campaign := e.core.Catalog.View().Campaign(v.Campaign); {
 	case !v.IsGift || v.InPoints():
@@ -73,12 +75,12 @@ func (e *Offers) mayBeAdded(v *shard.CodeView, customer coupon.ID) bool {
 	return v.Balance > 0 && v.Mask&shard.SpecHolderOnly == 0 && !v.PIN.IsZero()
 }
 
-// AddedName is the source_id of the publication by which a customer adds a card.
+// AddedName returns the source_id of the publication with which a customer adds a card.
 func (e *Offers) AddedName(card *shard.CodeView) string {
 	return "added " + e.VoucherID(card.Slot, card.Ordinal)
 }
 
-// isAddedByHolder reports a card that its holder has put in her name herself.
+// isAddedByHolder reports whether the card's owner added it themselves.
 func (e *Offers) isAddedByHolder(card *shard.CodeView, campaign string) (bool, error) {
 	g := e.core.ShardOf(card.Slot)
 	id, ok := g.State.PublicationNamed(e.PublicationSource(g, e.core.Catalog.View().Project(card.Project), campaign, e.AddedName(card)))

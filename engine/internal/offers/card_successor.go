@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What due/cards_replace.go needs of codes: an empty card with the terms of a lost one, and the step that moves the money.
+// This file supports replacing a lost gift card.
 
-// EmptyCopyOf asks for a card without money that may be spent wherever and by whomever this one may.
+// EmptyCopyOf returns a request for an empty card with the same terms as card.
 func (e *Offers) EmptyCopyOf(card *shard.CodeView) (*wire.VoucherCreate, error) {
 	v := e.core.Catalog.View()
 	p, shown := v.Project(card.Project), e.showVoucher(v, card)
@@ -35,7 +35,8 @@ func (e *Offers) EmptyCopyOf(card *shard.CodeView) (*wire.VoucherCreate, error) 
 	if err != nil {
 		return nil, err
 	}
-	if shown.HolderID != "" && !added && e.FindCustomer(p, shown.HolderID, new(shard.CustomerView)) { // she may have been erased
+	// the owner may have been erased
+	if shown.HolderID != "" && !added && e.FindCustomer(p, shown.HolderID, new(shard.CustomerView)) {
 		w.HolderID = shown.HolderID
 	}
 	if d := e.TermsOf(v, p, card.Code); d != nil {
@@ -51,7 +52,7 @@ func (e *Offers) EmptyCopyOf(card *shard.CodeView) (*wire.VoucherCreate, error) 
 	return w, nil
 }
 
-// MoveMoney moves all that is on a card which is switched off to another one, in one step. Asked again it finds nothing to move.
+// MoveMoney atomically moves a disabled card's whole balance to another card. It is idempotent.
 func (e *Offers) MoveMoney(ctx context.Context, c *core.Call, from, to *shard.CodeView, reason string) error {
 	e.core.BeginAudit(ctx)
 	q := shard.Transfer{Project: to.Project, Ordinal: to.Ordinal, FromSlot: from.Slot, FromOrdinal: from.Ordinal, Replaces: true,
@@ -62,14 +63,14 @@ func (e *Offers) MoveMoney(ctx context.Context, c *core.Call, from, to *shard.Co
 	switch {
 	case err != nil:
 		return err
-	case reply.Outcome == coupon.LookAgain: // somebody has switched it on
+	case reply.Outcome == coupon.LookAgain: // enabled concurrently
 		return core.ChangedMeanwhile(c)
 	case reply.Outcome != coupon.OK:
 		return core.Refused(c, reply.Outcome, "")
 	case reply.Seq == 0: // nothing was left to move
 		return nil
 	}
-	for _, seq := range [...]uint64{reply.Seq - 1, reply.Seq} { // the record of each card: money has no lots that end between them
+	for _, seq := range [...]uint64{reply.Seq - 1, reply.Seq} { // adjacent records, since money has no expiring lots
 		out, of, err := e.renderBalance(c, e.core.ShardOf(to.Slot), seq)
 		if err != nil { // the money has moved
 			e.notedLater(err)

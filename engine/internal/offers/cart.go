@@ -11,22 +11,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// cart is the order of a request in the form that promo evaluates. It is reused from
-// request to request; nothing in it outlives one.
+// cart is a request's order in the form that promo evaluates. It is reused, so nothing in it may
+// outlive the request.
 type cart struct {
-	has      bool // the request has an order
+	has      bool
 	order    promo.Order
 	currency coupon.Currency // of the order
 	plain    promo.Result    // the order without any code
 
-	read string          // the text of home
-	home coupon.Currency // of the project of an earlier request, likely of this one too
+	read string          // cache key of home
+	home coupon.Currency // the project's, cached across requests
 }
 
-// fill reads the request's order.
 func (c *cart) fill(p *catalog.Project, o *wire.Order) {
 	c.has = o != nil
-	c.order = promo.Order{Items: c.order.Items[:0]} // a card may have another currency than the project
+	c.order = promo.Order{Items: c.order.Items[:0]} // a card's currency may differ from the project's
 	c.currency = c.projectCurrency(p)
 	if o == nil {
 		return
@@ -46,7 +45,6 @@ func (c *cart) fill(p *catalog.Project, o *wire.Order) {
 	}
 }
 
-// OrNil is the order as promo takes it.
 func (c *cart) orNil() *promo.Order {
 	if !c.has {
 		return nil
@@ -54,10 +52,9 @@ func (c *cart) orNil() *promo.Order {
 	return &c.order
 }
 
-// isForeign reports an order in another currency than the project's, in which its discounts are.
+// isForeign reports whether the order's currency differs from the project's, which discounts use.
 func (c *cart) isForeign() bool { return c.has && c.currency != c.home }
 
-// projectCurrency is the project's, looked up once for many requests.
 func (c *cart) projectCurrency(p *catalog.Project) coupon.Currency {
 	if c.read != p.Currency {
 		c.home = homeCurrency(p)
@@ -66,14 +63,14 @@ func (c *cart) projectCurrency(p *catalog.Project) coupon.Currency {
 	return c.home
 }
 
-// headOf is what an answer says of an order besides amounts and lines.
+// headOf renders an order without amounts and lines.
 func (c *cart) headOf(o *wire.Order) wire.OrderCalculated {
 	return wire.OrderCalculated{ID: o.ID, SourceID: o.SourceID, Status: o.Status, Currency: c.currency.String(),
 		Metadata: MetadataOr(o.Metadata), Object: "order"}
 }
 
-// unknownCurrency stands for one that ISO 4217 does not have: not none, and no
-// card's nor project's equal.
+// unknownCurrency represents a code that is not in ISO 4217. It matches no card, no project and not
+// NoCurrency.
 const unknownCurrency = coupon.Currency(math.MaxUint16)
 
 func toItem(w *wire.OrderItem) promo.Item {
@@ -94,7 +91,7 @@ func toItem(w *wire.OrderItem) promo.Item {
 	return it
 }
 
-// PriceOrder is an order before any code, with the prices of its products. It is not kept.
+// PriceOrder prices an order from the catalog without applying codes or storing it.
 func (e *Offers) PriceOrder(ctx context.Context, c core.Call, order *wire.Order) (*wire.OrderCalculated, error) {
 	q, err := e.NewQualifier(ctx, &c, &wire.RedeemRequest{Order: order}, Assumptions{})
 	if err != nil {

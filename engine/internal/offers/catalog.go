@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Campaigns lists living campaigns.
+// Campaigns lists campaigns, excluding deleted ones.
 func (e *Offers) Campaigns(ctx context.Context, c core.Call, q CampaignQuery) (*wire.List[wire.Campaign], error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -36,17 +36,17 @@ func (e *Offers) Campaigns(ctx context.Context, c core.Call, q CampaignQuery) (*
 	return ListCatalog(e, &c, p, q.Page, &l)
 }
 
-// CatalogList is a list of objects O of the catalog, which are shown as T.
+// CatalogList describes a list of catalog objects O, rendered as T.
 type CatalogList[O, T any] struct {
 	Shape   *Shape
 	Query   catalog.Query[O]
 	List    func(catalog.Query[O]) catalog.Page[O]
 	Ordinal func(*O) uint32
 	Show    func(*O) T
-	encode  func(dst []byte, object *T) ([]byte, error) // nil: as answers show it
+	encode  func(dst []byte, object *T) ([]byte, error) // nil uses the response encoding
 }
 
-// ListCatalog reads a page of such a list.
+// ListCatalog returns a page of l.
 func ListCatalog[O, T any](e *Offers, c *core.Call, project *catalog.Project, p Page, l *CatalogList[O, T]) (*wire.List[T], error) {
 	if !p.plain() {
 		return selectCatalog(e, c, project, p, l)
@@ -91,7 +91,6 @@ func selectCatalog[O, T any](e *Offers, c *core.Call, project *catalog.Project, 
 	return SelectPage(e, c, p, s)
 }
 
-// catalogPage reads a page of a list of catalog objects.
 func (e *Offers) catalogPage(c *core.Call, p Page, desc *bool, after *uint32, offset, limit *int) (err error) {
 	if *desc, err = descending(c, p.Order); err != nil {
 		return err

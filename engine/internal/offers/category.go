@@ -12,16 +12,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What sorts codes by their category must not overtake its change.
+// Category changes are fenced, because they affect the stacking order.
 var categoryKind = core.DocumentKind{Kind: catalog.DocumentCategory, Name: "category", Op: core.OpCategory, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 
-// categoryContent is what the catalog keeps of a category; its name is the document's key.
+// categoryContent is a stored category. Its name is the document key.
 type categoryContent struct {
 	Hierarchy int64 `json:"hierarchy,omitempty"`
 }
 
-// PutCategory changes the category that ref names. Without ref it creates one, or changes the
-// one of that name.
+// PutCategory updates the category named by ref. Without ref it upserts by name.
 func (e *Offers) PutCategory(ctx context.Context, c core.Call, ref string, req *wire.CategoryPut) (*wire.Category, error) {
 	if ref == "" && req.Name.Value == "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "is required")
@@ -44,8 +43,8 @@ func (e *Offers) PutCategory(ctx context.Context, c core.Call, ref string, req *
 	return renderCategory(d), nil
 }
 
-// mayRename refuses another name for a category that campaigns or the stacking rules name: they
-// would go on with the old one, and no longer be of this category.
+// mayRename rejects renaming a category that campaigns or stacking rules use, because they refer to
+// it by name.
 func (e *Offers) mayRename(c *core.Call, ref string, req *wire.CategoryPut) error {
 	v := e.core.Catalog.View()
 	d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentCategory, ref)
@@ -63,8 +62,8 @@ func (e *Offers) mayRename(c *core.Call, ref string, req *wire.CategoryPut) erro
 	return nil
 }
 
-// A code and a campaign have the name of their category, whether there is a category of that
-// name or not. Clients may say its id instead.
+// categoryID returns the ID of a category, or "". Codes and campaigns store only the name, which
+// need not exist.
 
 func categoryID(v catalog.View, project uint32, name string) string {
 	if name == "" || !v.HasDocuments() {
@@ -77,7 +76,7 @@ func categoryID(v catalog.View, project uint32, name string) string {
 	return d.ID
 }
 
-// CategoriesOf lists the category of a name, where there is one.
+// CategoriesOf returns the named category as a list of at most one.
 func CategoriesOf(v catalog.View, project uint32, name string) []wire.Category {
 	if id := categoryID(v, project, name); id != "" {
 		if d, ok := v.DocumentByRef(project, catalog.DocumentCategory, id); ok {
@@ -87,7 +86,7 @@ func CategoriesOf(v catalog.View, project uint32, name string) []wire.Category {
 	return []wire.Category{}
 }
 
-// categoryNamed returns the name of the category that a new object is to have.
+// categoryNamed returns the category name for a new object.
 func (e *Offers) categoryNamed(c *core.Call, name, id string) (string, error) {
 	if id == "" {
 		return name, nil
@@ -99,8 +98,8 @@ func (e *Offers) categoryNamed(c *core.Call, name, id string) (string, error) {
 	return d.Key, nil
 }
 
-// categoryEdited is what a change says of a category that is called now. Who sends an object
-// back as it was read, with another name or another id, means what is new.
+// categoryEdited returns the patch for a category whose current name is now. If a request has both
+// name and ID, the changed one wins.
 func (e *Offers) categoryEdited(c *core.Call, now string, name, id wire.Opt[string]) (wire.Opt[string], error) {
 	asShown := id.Null && name.Set && categoryID(e.core.Catalog.View(), c.Caller.Project, now) == ""
 	if !id.Set || name.Set && name.Value != now || asShown {
@@ -113,7 +112,7 @@ func (e *Offers) categoryEdited(c *core.Call, now string, name, id wire.Opt[stri
 	return wire.Some(category), err
 }
 
-// categoryNames puts names in place of ids in a list of categories.
+// categoryNames replaces category IDs with names.
 func categoryNames(c *core.Call, v catalog.View, list wire.Opt[[]string]) wire.Opt[[]string] {
 	if !v.HasDocuments() {
 		return list
@@ -127,8 +126,8 @@ func categoryNames(c *core.Call, v catalog.View, list wire.Opt[[]string]) wire.O
 	return list
 }
 
-// placeOf is where codes of a category stand among the others: first the categories of the
-// project's hierarchy, then those with one of their own, and last what has none.
+// placeOf returns a category's sort key: the project's hierarchy first, then stored categories by
+// their own hierarchy, then the rest.
 func (in *input) placeOf(category string) int64 {
 	order := in.rules.CategoryHierarchy
 	if i := slices.Index(order, category); i >= 0 {
@@ -142,7 +141,7 @@ func (in *input) placeOf(category string) int64 {
 	return math.MaxInt64
 }
 
-// Category reads a category by its id or name.
+// Category returns a category by ID or name.
 func (e *Offers) Category(ctx context.Context, c core.Call, ref string) (*wire.Category, error) {
 	d, err := e.core.FindDocument(ctx, &c, categoryKind, ref, core.RoleViewer)
 	if err != nil {

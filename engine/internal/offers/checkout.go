@@ -188,8 +188,8 @@ func (co *checkout) blamedPart() *part {
 	return &part{redeemable: co.Codes[0]}
 }
 
-// onlyByTheClock reports that a refusal rests on an end that the clock has seen and
-// replicated time has not: then the log is asked, and it is so for good (P9).
+// onlyByTheClock reports whether a decline depends on a deadline that the local clock has passed
+// but replicated time has not. The caller must advance replicated time to make it final (P9).
 func (co *checkout) onlyByTheClock() bool {
 	if co.req.Now != 0 {
 		return false
@@ -205,8 +205,7 @@ func (co *checkout) onlyByTheClock() bool {
 	return co.ev.full != nil && co.endsByTheClock(co.ev.full, co.ev.Parts[0].Look.Now)
 }
 
-// endsByTheClock is about one refusal: of a code that has expired, or because of a session
-// that is over.
+// endsByTheClock is onlyByTheClock for an expired code or reservation.
 func (co *checkout) endsByTheClock(c *shard.Check, replicated int64) bool {
 	switch c.Outcome {
 	case coupon.VoucherExpired:

@@ -6,14 +6,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Somebody who makes a code, moves its end or enables it wants it to be redeemed. The answer says
-// what still stands against that: a year that was mistyped, a campaign that is over, or uses that are all taken.
+// The response to creating, extending or enabling a code warns if it still cannot be redeemed, for
+// example because of a mistyped year.
 
-// opening are the fields of an update by which a code is to be redeemed, or for longer.
+// opening are the fields whose update triggers those warnings.
 const opening = shard.SpecFrom | shard.SpecUntil | shard.SpecLimit | shard.SpecPerCustomer | shard.SpecDisabled
 
-// closedNotices says why nobody can redeem a code now, or until when it really can be. enabled is whether it
-// was just enabled: codes of a campaign that has not begun are made and changed before it is.
+// closedNotices explains why a code cannot be redeemed or will expire early. A disabled campaign is
+// mentioned only if the code was just enabled, because codes are often prepared before launch.
 func (e *Offers) closedNotices(v *wire.Voucher, campaign *catalog.Campaign, enabled bool) (out []string) {
 	if !v.Active {
 		return nil
@@ -38,7 +38,6 @@ func (e *Offers) closedNotices(v *wire.Voucher, campaign *catalog.Campaign, enab
 	return out
 }
 
-// campaignOver says that a campaign has ended; "" where it has not.
 func campaignOver(m *catalog.Campaign, now wire.Time) string {
 	if m.End == 0 || wire.Time(m.End) > now {
 		return ""

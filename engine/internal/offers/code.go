@@ -11,16 +11,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// codeRef is a code as a request named it: text that can be looked up.
+// codeRef is the lookup key of a code named in a request.
 type codeRef struct {
 	Query shard.Query
 	Group *core.ShardGroup
-	Known bool // false: no code can have this name
-	// imagined is a campaign, where the code is one that it could give.
+	Known bool // false if no code can have this text
+	// imagined is set for a simulated code of that campaign.
 	imagined *catalog.Campaign
 }
 
-// findCodes locates the request's codes.
 func (ld *loader) findCodes() error {
 	if err := ld.spread(); err != nil {
 		return err
@@ -40,12 +39,11 @@ func (ld *loader) findCodes() error {
 	return nil
 }
 
-// addCode takes note of one code. All live on one shard, or there is no one step that could
-// use them together.
+// addCode adds the i-th code. All codes must be on one shard to be redeemed atomically.
 func (ld *loader) addCode(i int, ref codeRef) error {
 	p := &ld.Codes[i]
 	p.index, p.asked, p.Ref = i, &ld.wanted[i], ref
-	p.Look.View, p.Look.HasReceipt = shard.CodeView{}, false // nothing was looked at yet
+	p.Look.View, p.Look.HasReceipt = shard.CodeView{}, false // not loaded yet
 	switch {
 	case !ref.Known:
 	case ld.group == nil:
@@ -61,8 +59,7 @@ func RulesOf(p *catalog.Project) coupon.CodeRules {
 	return coupon.CodeRules{Version: p.CodeVersion, Fold: !p.CaseSensitive}
 }
 
-// Resolve finds what somebody named by the text of a code: the code with this text, else one that
-// looks the same.
+// Resolve returns the code with exactly this text or, failing that, a lookalike.
 func (e *Offers) Resolve(p *catalog.Project, text string, folded []byte) codeRef {
 	r := e.ResolveText(p, text, folded)
 	if isPlain(text) {
@@ -71,10 +68,9 @@ func (e *Offers) Resolve(p *catalog.Project, text string, folded []byte) codeRef
 	return e.orLooksLike(p, text, r, true)
 }
 
-// ResolveText normalises a code and finds its shard. Text that no code can have
-// gives a ref that is not known; a public id names the code at its place, unless
-// there is a code of the same text. The folded text is written into folded's
-// capacity, which belongs to the ref from then on.
+// ResolveText normalizes a code and finds its shard. Impossible text yields an invalid ref. A
+// public ID resolves to its code unless another code has that text. The ref takes ownership of
+// folded, which is used as a buffer.
 func (e *Offers) ResolveText(p *catalog.Project, text string, folded []byte) codeRef {
 	rules := RulesOf(p)
 	folded, err := rules.AppendFolded(folded[:0], []byte(text))
@@ -93,20 +89,19 @@ func (e *Offers) ResolveText(p *catalog.Project, text string, folded []byte) cod
 		return r
 	}
 	r = e.Place(p, id)
-	if r.Look(&l); e.isTierCode(l.View.Code) { // it has a place like a voucher's, and is none
+	if r.Look(&l); e.isTierCode(l.View.Code) { // stored like a voucher, but not one
 		return codeRef{}
 	}
 	return r
 }
 
-// isTierCode reports the text of a code that a promotion tier counts with.
+// isTierCode reports whether text is the hidden code that counts a promotion tier's usage.
 func (e *Offers) isTierCode(text []byte) bool {
 	return bytes.HasPrefix(text, []byte(coupon.PrefixTier)) && e.isTierID(string(text))
 }
 
-// IsID reports a text that is the id of a voucher, a promotion tier or a promotion stack. No new code gets one:
-// who names the object by its id would mean the code from then on, and a retry of theirs redeem
-// that.
+// IsID reports whether folded is the ID of a voucher, promotion tier or stack. New codes cannot use
+// such text: they would shadow the object, even for retries.
 func (e *Offers) IsID(folded string) bool {
 	_, ok := e.core.Secret.ParseID(coupon.PrefixVoucher, folded)
 	if !ok && !e.isTierID(folded) {
@@ -120,21 +115,21 @@ func TakenByID(c *core.Call) *wire.Error {
 	return core.Field(c, wire.KeyInvalidCode, "code", "is the ID of a voucher or promotion and cannot be used as a code")
 }
 
-// Place is the code behind a public id: its ordinal counts from 1 there.
+// Place returns the code with a public ID, in which ordinals start at 1.
 func (e *Offers) Place(p *catalog.Project, id coupon.ID) codeRef {
-	n := uint32(id.Seq) // the generation stands above it
+	n := uint32(id.Seq) // the high bits hold the generation
 	if n == 0 {
 		return codeRef{}
 	}
 	g := e.core.ShardOf(id.Slot)
 	if g.State.CodeID(id.Slot, n-1) != id {
-		return codeRef{} // not there, or lost in a restore
+		return codeRef{} // nonexistent, or lost in a restore
 	}
 	return codeRef{Known: true, Group: g,
 		Query: shard.Query{Project: p.Ordinal, ByPlace: true, Slot: id.Slot, Ordinal: n - 1}}
 }
 
-// VoucherID is the public id of the code at a place.
+// VoucherID returns the public ID of a code.
 func (e *Offers) VoucherID(slot uint16, ordinal uint32) string {
 	id := e.core.ShardOf(slot).State.CodeID(slot, ordinal)
 	if id == (coupon.ID{}) {
@@ -143,15 +138,15 @@ func (e *Offers) VoucherID(slot uint16, ordinal uint32) string {
 	return e.core.Secret.FormatID(coupon.PrefixVoucher, id)
 }
 
-// expect has memory come near that look will need.
+// expect warms the CPU cache for a lookup.
 func (r *codeRef) expect() {
 	if r.Known && !r.Query.ByPlace {
 		r.Group.State.PrefetchIndex(r.Query.Hash)
 	}
 }
 
-// Look reads the code. In a flood of guesses the filter answers first for text that was
-// never issued.
+// Look reads the code. During a flood of guesses, a Bloom filter first rejects text that was never
+// issued.
 func (r *codeRef) Look(l *shard.Look) {
 	if !r.Known {
 		l.View, l.HasReceipt = shard.CodeView{}, false
@@ -167,12 +162,11 @@ func (r *codeRef) Look(l *shard.Look) {
 	r.Group.State.Look(&r.Query, l)
 	r.Group.Bloom.Learn(l.View.Found)
 	if l.View.Found && l.View.Project != r.Query.Project {
-		l.View, l.HasReceipt = shard.CodeView{}, false // a place may be another project's
+		l.View, l.HasReceipt = shard.CodeView{}, false // an ID may belong to another project
 	}
 }
 
-// lookCurrent reads the code after a read index that began after the
-// caller's request arrived: its answer is linearizable, also that there is no such code (P1).
+// lookCurrent reads the code after a read index, so that even its absence is linearizable (P1).
 func (e *Offers) lookCurrent(ctx context.Context, r *codeRef, l *shard.Look) error {
 	if !r.Known {
 		l.View, l.HasReceipt = shard.CodeView{}, false
@@ -185,5 +179,5 @@ func (e *Offers) lookCurrent(ctx context.Context, r *codeRef, l *shard.Look) err
 	return r.lookWithReceipt(l)
 }
 
-// ProjectOf returns the caller's project as a view of the catalog has it.
+// ProjectOf returns the caller's project in v.
 func ProjectOf(c *core.Call, v catalog.View) *catalog.Project { return v.Project(c.Caller.Project) }

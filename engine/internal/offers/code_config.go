@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CodeConfig reads a request's code configuration; nil is the default.
+// CodeConfig converts a request's code configuration; nil yields the default.
 func CodeConfig(w *wire.CodeConfig) coupon.CodeConfig {
 	if w == nil {
 		return coupon.CodeConfig{}
@@ -21,7 +21,7 @@ func CodeConfig(w *wire.CodeConfig) coupon.CodeConfig {
 	return out
 }
 
-// PatternError turns a pattern that cannot be used into the answer.
+// PatternError converts an invalid pattern to an API error.
 func PatternError(c *core.Call, err error) *wire.Error {
 	var p *coupon.PatternError
 	if errors.As(err, &p) {

@@ -8,11 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// People copy codes out of mails, PDF files and chats, which add what nobody sees or put another
-// dash in its place. Only where there is no code of the very text, a second look is for what the
-// text looks like. So no two codes become one, and nothing that is stored depends on it.
+// Codes pasted from email, PDF or chat may contain invisible characters or Unicode dashes.
+// Normalized forms are tried only if the exact text has no match, so distinct codes never merge and
+// no stored data depends on this.
 
-// isPlain reports a text that looks like nothing else.
+// isPlain reports whether text is printable ASCII without spaces.
 func isPlain(text string) bool {
 	for i := range len(text) {
 		if text[i] <= ' ' || text[i] >= 0x7f {
@@ -22,8 +22,8 @@ func isPlain(text string) bool {
 	return true
 }
 
-// orLooksLike returns the code of r if it is there or was, else one that the text looks like. spaces
-// says whether a code is meant that has none, as cards show it in groups.
+// orLooksLike returns r if its code exists or existed, and otherwise tries normalized forms. If
+// spaces is set, it also tries removing spaces, since cards print codes in groups.
 func (e *Offers) orLooksLike(p *catalog.Project, text string, r codeRef, spaces bool) codeRef {
 	var l shard.Look
 	if r.Look(&l); l.View.Found || len(text) > pastedBytesMax {
@@ -47,5 +47,5 @@ func (e *Offers) orLooksLike(p *catalog.Project, text string, r codeRef, spaces 
 	return r
 }
 
-// pastedBytesMax is for a code with something invisible around each of its characters.
+// pastedBytesMax allows for invisible characters around each character of a code.
 const pastedBytesMax = 4 * coupon.CodeBytesMax

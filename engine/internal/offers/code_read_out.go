@@ -12,19 +12,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A customer on the phone reads out letters and digits, and nobody hears a dash or a capital. Who may
-// list codes, shop staff, and a customer who adds a card find hers all the same, by a bounded number of looks: for each place that dashes may
-// have, and among the codes that end so. It takes every character of the code, so nothing is
-// learned of one that is not known. Redemptions never come here.
+// A code dictated by phone loses its dashes and case. Code search and the customer portal find it
+// with a bounded number of lookups, by dash position and by suffix. Every character is required, so
+// unknown codes are not revealed. Redemptions never use this search.
 
 const (
-	// shortCode is the length of the longest code that is not found by its end.
-	shortCode = 7
-	// groupSigns stand between the groups of a code.
+	// shortCode is the length of the longest code that is not found by suffix.
+	shortCode  = 7
 	groupSigns = " -"
 )
 
-// withoutGroups is a text without blanks and dashes.
 func withoutGroups(text string) string {
 	return strings.Map(func(r rune) rune {
 		if strings.ContainsRune(groupSigns, r) {
@@ -34,10 +31,10 @@ func withoutGroups(text string) string {
 	}, text)
 }
 
-// AsSaid is what counts of a PIN or a code that somebody has typed in groups.
+// AsSaid normalizes a typed PIN or code and removes its separators.
 func AsSaid(text string) string { return withoutGroups(coupon.AsTyped(text)) }
 
-// readOut returns the codes that somebody may mean by a text, the one of the very text first.
+// readOut returns the codes that text may refer to, exact match first.
 func (e *Offers) readOut(c *core.Call, v catalog.View, p *catalog.Project, text string) ([]wire.Voucher, error) {
 	found := e.oneVoucher(v, p, text).Data
 	if len(text) > pastedBytesMax {
@@ -60,7 +57,7 @@ func (e *Offers) readOut(c *core.Call, v catalog.View, p *catalog.Project, text 
 			}
 		}
 	}
-	// Where capitals tell codes apart, they are a part of what is hidden from who sees no codes.
+	// In a case-sensitive project, case is part of the secret for roles that cannot see codes.
 	anyCase := !p.CaseSensitive || c.Caller.Staff == 0 || c.Caller.Staff.SeesCodes()
 	var look shard.Look
 	for _, end := range endsOf(said) {
@@ -80,8 +77,8 @@ func (e *Offers) readOut(c *core.Call, v catalog.View, p *catalog.Project, text 
 	return found, nil
 }
 
-// spellings are the texts that a code may have which was typed so: with dashes for its blanks, as the
-// campaigns of the project group their codes, and for a short one with dashes anywhere.
+// spellings returns candidate codes: with dashes for spaces, grouped by each campaign's pattern
+// and, for short input, with dashes anywhere.
 func spellings(v catalog.View, p *catalog.Project, typed string) []string {
 	said := []rune(withoutGroups(typed))
 	if len(said) == 0 {
@@ -111,7 +108,7 @@ func spellings(v catalog.View, p *catalog.Project, typed string) []string {
 	return slices.Compact(all)
 }
 
-// groupedAs puts the blanks and dashes of a pattern between characters, if these are as many as it has.
+// groupedAs inserts a pattern's separators if the lengths match.
 func groupedAs(pattern string, said []rune) (string, bool) {
 	if utf8.RuneCountInString(withoutGroups(pattern)) != len(said) {
 		return "", false
@@ -126,7 +123,7 @@ func groupedAs(pattern string, said []rune) (string, bool) {
 	return string(form), true
 }
 
-// endsOf are the last four characters that a code may have, with a dash among them or none.
+// endsOf returns the candidates for a code's last four characters, with at most one dash.
 func endsOf(said string) []string {
 	r := []rune(said)
 	n := len(r)

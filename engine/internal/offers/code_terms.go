@@ -15,26 +15,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A code, and a promotion tier, may have a validation rule and a schedule of its own beside those
-// of its campaign. They are a document of the catalog, since few codes have them. Its key follows
-// from the text of the code, so that it can be there before the code is: nobody redeems a new code
-// without them.
+// A code or promotion tier can have its own validation rule and schedule in addition to its
+// campaign's. Few do, so these terms are a catalog document. It is keyed by the code's text and
+// written first, so a new code is never redeemable without it.
 
-// codeTerms is the content of the document.
 type codeTerms struct {
-	Code     string          `json:"code"`               // as it was issued
-	Rule     string          `json:"rule,omitempty"`     // the id of a validation rule
-	Assigned int64           `json:"assigned,omitempty"` // when the rule was
-	Schedule json.RawMessage `json:"schedule,omitempty"` // in the words of the API
+	Code     string          `json:"code"`               // as issued
+	Rule     string          `json:"rule,omitempty"`     // validation rule ID
+	Assigned int64           `json:"assigned,omitempty"` // when the rule was assigned
+	Schedule json.RawMessage `json:"schedule,omitempty"` // in API format
 }
 
-// ownTerms is codeTerms as it is evaluated.
 type ownTerms struct {
 	codeTerms
 	schedule *promo.Schedule // nil: always open
 }
 
-// termsCache keeps the terms of codes as they are evaluated.
 type termsCache struct {
 	core.Decoded[catalog.Document, ownTerms]
 }
@@ -54,19 +50,19 @@ func (k *termsCache) of(d *catalog.Document) (*ownTerms, bool) {
 	})
 }
 
-// termsKind is one kind of documents. The rules that they name are followed at once (P7).
+// termsKind returns the document kind of code terms. Changes are fenced (P7).
 func termsKind() core.DocumentKind {
 	return core.DocumentKind{Kind: catalog.DocumentTerms, Name: "terms of a voucher", Op: core.OpRule,
 		Invalid: wire.KeyInvalidVoucher, Fence: catalog.ProjectFence}
 }
 
-// termsKey is the key of the document of a code, by the text that it was issued with.
+// termsKey returns the document key for a code's text as issued.
 func (e *Offers) termsKey(p *catalog.Project, issued []byte) string {
 	h := e.core.Secret.Hash(p.ID, coupon.DomainCode, issued)
 	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
 }
 
-// TermsOf finds the document of a code; nil for the many that have none.
+// TermsOf returns a code's terms document, or nil.
 func (e *Offers) TermsOf(v catalog.View, p *catalog.Project, issued []byte) *catalog.Document {
 	if !v.HasDocuments() || v.CountDocuments(p.Ordinal, catalog.DocumentTerms) == 0 {
 		return nil
@@ -75,7 +71,7 @@ func (e *Offers) TermsOf(v catalog.View, p *catalog.Project, issued []byte) *cat
 	return d
 }
 
-// RulesOfCode are the validation rules of a code itself, and those of its campaign.
+// RulesOfCode returns the validation rules of a code and its campaign.
 func (e *Offers) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) (rules []*catalog.ValidationRule) {
 	if d := e.TermsOf(v, p, code.Code); d != nil {
 		if t, ok := e.terms.of(d); ok && t.Rule != "" {
@@ -91,7 +87,7 @@ func (e *Offers) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.Cod
 	return slices.DeleteFunc(rules, func(r *catalog.ValidationRule) bool { return r == nil })
 }
 
-// ScheduleOfCode is the schedule of a code itself, as it is stored; nil for none.
+// ScheduleOfCode returns a code's own stored schedule, or nil.
 func (e *Offers) ScheduleOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) json.RawMessage {
 	if d := e.TermsOf(v, p, code.Code); d != nil {
 		if t, ok := e.terms.of(d); ok {
@@ -101,12 +97,11 @@ func (e *Offers) ScheduleOfCode(v catalog.View, p *catalog.Project, code *shard.
 	return nil
 }
 
-// changeTerms writes the terms of a code. edit runs again when somebody else changed them
-// meanwhile. Terms that say nothing any more are deleted. When it returns, each redemption
-// follows them (P7).
+// changeTerms edits a code's terms, retrying on conflict, and deletes them if empty. When it
+// returns, they apply to every redemption (P7).
 func (e *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, campaign uint32, edit func(*codeTerms) error) (*catalog.Document, error) {
 	quiet := *c
-	quiet.Key = "" // the caller's is for what the caller asked for
+	quiet.Key = "" // the key belongs to the enclosing operation
 	for range core.EditAttemptsMax {
 		v := e.core.Catalog.View()
 		p := ProjectOf(c, v)
@@ -137,7 +132,7 @@ func (e *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, c
 			}
 		}
 		d, err := e.core.PutDocument(ctx, &quiet, termsKind(), terms, put)
-		if core.IsReevaluate(err) || old == nil && core.IsKey(err, wire.KeyDuplicateFound) { // made by somebody else just now
+		if core.IsReevaluate(err) || old == nil && core.IsKey(err, wire.KeyDuplicateFound) { // created concurrently
 			continue
 		}
 		return d, err
@@ -145,7 +140,7 @@ func (e *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, c
 	return nil, core.Fail(c, wire.KeyUnavailable, "The voucher was modified concurrently; try again")
 }
 
-// DropTerms deletes a document that may be gone.
+// DropTerms deletes a terms document if it still exists.
 func (e *Offers) DropTerms(ctx context.Context, c *core.Call, d *catalog.Document) error {
 	if d == nil {
 		return nil
@@ -162,14 +157,13 @@ func (e *Offers) DropTerms(ctx context.Context, c *core.Call, d *catalog.Documen
 	return e.core.Raise(ctx, c, reply.Fence)
 }
 
-// setCodeRule makes a code or a promotion tier follow a validation rule of its own; "" takes it
-// away. issued is the text of the code, for a tier its id.
+// setCodeRule assigns a validation rule to a code or tier; "" removes it. issued is the code's text
+// or the tier's ID.
 func (e *Offers) setCodeRule(ctx context.Context, c *core.Call, issued string, campaign uint32, rule string) error {
 	_, err := e.changeTerms(ctx, c, issued, campaign, func(t *codeTerms) error { return e.nameRule(c, t, rule) })
 	return err
 }
 
-// nameRule sets the rule of a code.
 func (e *Offers) nameRule(c *core.Call, t *codeTerms, rule string) error {
 	if rule == t.Rule {
 		return nil
@@ -185,7 +179,7 @@ func (e *Offers) nameRule(c *core.Call, t *codeTerms, rule string) error {
 	return nil
 }
 
-// oneRule is the rule that a request names for a code, "" for none.
+// oneRule returns the only element of rules, or "".
 func oneRule(c *core.Call, rules []string) (string, error) {
 	switch len(rules) {
 	case 0:
@@ -196,8 +190,7 @@ func oneRule(c *core.Call, rules []string) (string, error) {
 	return "", core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "has more than one rule; combine the conditions in a single rule")
 }
 
-// renderOwnTerms shows the validation rule of a code, and when it is open: by itself, or by its
-// campaign.
+// renderOwnTerms renders a code's validation rule and its own or inherited schedule.
 func (e *Offers) renderOwnTerms(v catalog.View, out *wire.Voucher, code *shard.CodeView, campaign *catalog.Campaign) {
 	if campaign != nil {
 		out.Schedule = ScheduleShown(campaign.Schedule)
@@ -222,15 +215,14 @@ func (e *Offers) renderOwnTerms(v catalog.View, out *wire.Voucher, code *shard.C
 	}
 }
 
-// assignmentOfCode shows that a code or a tier follows a rule. Its id is that of the terms.
+// assignmentOfCode renders the rule assignment of a code or tier, which shares the ID of its terms.
 func assignmentOfCode(d *catalog.Document, t *ownTerms, object, id string) *wire.RuleAssignment {
 	return &wire.RuleAssignment{ID: d.ID, RuleID: t.Rule, RelatedObjectID: id, RelatedObjectType: object,
 		CreatedAt: wire.Time(t.Assigned), Object: "validation_rules_assignment"}
 }
 
-// CreateTerms writes what a request says of a new code, before the code is there. A code that
-// exists keeps its own: the request is about to be refused. So is one whose text a deleted code
-// still blocks.
+// CreateTerms writes a new code's terms before the code is created. It does nothing if the text is
+// taken, even by a deleted code, because the request will be rejected.
 func (e *Offers) CreateTerms(ctx context.Context, c *core.Call, ref *codeRef, issued string, campaign *catalog.Campaign, w *wire.VoucherCreate) error {
 	if len(w.ValidationRules) == 0 && w.Schedule.Empty() {
 		return nil
@@ -254,7 +246,6 @@ func (e *Offers) CreateTerms(ctx context.Context, c *core.Call, ref *codeRef, is
 	return err
 }
 
-// compileOwnTerms reads what a request says of a new code.
 func compileOwnTerms(c *core.Call, w *wire.VoucherCreate) (t codeTerms, err error) {
 	if t.Rule, err = oneRule(c, w.ValidationRules); err == nil {
 		t.Schedule, err = CompileSchedule(c, &w.Schedule)
@@ -262,7 +253,7 @@ func compileOwnTerms(c *core.Call, w *wire.VoucherCreate) (t codeTerms, err erro
 	return t, err
 }
 
-// CheckOwnTerms refuses a new code for them, before anything is written for it.
+// CheckOwnTerms validates a new code's terms without writing anything.
 func (e *Offers) CheckOwnTerms(c *core.Call, w *wire.VoucherCreate) error {
 	said, err := compileOwnTerms(c, w)
 	if err != nil {
@@ -271,7 +262,7 @@ func (e *Offers) CheckOwnTerms(c *core.Call, w *wire.VoucherCreate) error {
 	return e.nameRule(c, new(codeTerms), said.Rule)
 }
 
-// checkTermsUpdate refuses what updateTerms would refuse.
+// checkTermsUpdate runs the validation of updateTerms.
 func (e *Offers) checkTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate) error {
 	if _, err := CompileSchedule(c, PatchedSchedule(now.Schedule, &req.ScheduleUpdate)); err != nil {
 		return err
@@ -283,8 +274,7 @@ func (e *Offers) checkTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.Vou
 	return e.nameRule(c, new(codeTerms), rule)
 }
 
-// updateTerms changes what a request names. What the code has from its campaign may be sent back
-// as it was read.
+// updateTerms applies a partial update. A request may echo values inherited from the campaign.
 func (e *Offers) updateTerms(ctx context.Context, c *core.Call, code *shard.CodeView, now *wire.Voucher, req *wire.VoucherUpdate) error {
 	schedule := PatchedSchedule(now.Schedule, &req.ScheduleUpdate)
 	same := reflect.DeepEqual(*schedule, now.Schedule)

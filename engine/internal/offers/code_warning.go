@@ -11,12 +11,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// guessesYearly is how many codes a thousand networks can try with public keys in a year: each
-// is stopped for ten minutes after twenty (see people/guesses.go).
+// guessesYearly is how many codes 1,000 networks can try with public keys in a year, at
+// WrongGuessesMax per ten minutes each.
 const guessesYearly = 1000 * WrongGuessesMax * 6 * 24 * 365
 
-// GuessWarning says that so many codes of a pattern are worth guessing: somebody with a
-// thousand networks finds one within a year. Empty for no warning.
+// GuessWarning returns a warning if guessesYearly attempts are likely to find one of count codes,
+// or "".
 func GuessWarning(pattern *coupon.CodePattern, count int64) string {
 	space, _ := pattern.Space()
 	tries := space / uint64(max(count, 1))
@@ -26,7 +26,7 @@ func GuessWarning(pattern *coupon.CodePattern, count int64) string {
 	return fmt.Sprintf("The codes are easy to guess: one in %d guesses finds one. Use more random characters", tries)
 }
 
-// codesWarning is GuessWarning for the codes that a campaign has, or "" where its pattern is the default.
+// codesWarning is GuessWarning for a campaign. It returns "" for the default pattern.
 func (e *Offers) codesWarning(p *catalog.Project, m *catalog.Campaign, count int64) string {
 	if pattern := patternOf(p, m); pattern != nil {
 		return GuessWarning(pattern, count)
@@ -34,7 +34,7 @@ func (e *Offers) codesWarning(p *catalog.Project, m *catalog.Campaign, count int
 	return ""
 }
 
-// patternOf is what a campaign says of its codes; nil for nothing.
+// patternOf returns a campaign's custom code pattern, or nil.
 func patternOf(p *catalog.Project, m *catalog.Campaign) *coupon.CodePattern {
 	if p == nil || len(m.Voucher.CodeConfig) == 0 {
 		return nil
@@ -50,7 +50,7 @@ func patternOf(p *catalog.Project, m *catalog.Campaign) *coupon.CodePattern {
 	return pattern
 }
 
-// typos knows the patterns with check characters of each project.
+// typos caches each project's patterns that have a check character.
 type typos struct {
 	mu    sync.Mutex
 	lists map[uint32]typoList // guarded by mu; by project
@@ -61,8 +61,8 @@ type typoList struct {
 	patterns []*coupon.CodePattern
 }
 
-// of reports a text that looks like a code of a campaign and has a typing error. It goes by the text
-// alone, so that it says nothing about which codes there are.
+// of reports whether text fits a campaign's pattern but fails its check character. It looks up no
+// codes and so reveals none.
 func (k *typos) of(v catalog.View, p *catalog.Project, text string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()

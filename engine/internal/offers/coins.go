@@ -8,7 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// inParts tells who puts money on a card that it has parts of a coin: 50 are half a forint, and fifty were meant.
+// inParts warns about a fraction of the smallest coin, which suggests a unit mistake: 50 is half a
+// forint.
 func inParts(currency coupon.Currency, amount int64) string {
 	coin := currency.Coin()
 	if amount%coin == 0 {
@@ -28,7 +29,6 @@ func giftInParts(g *wire.Gift) string {
 	return inParts(currency, g.Amount.Or(0))
 }
 
-// sentences puts what there is to say into one text.
 func sentences(said ...string) string {
 	return strings.TrimSpace(strings.Join(said, " "))
 }

@@ -12,12 +12,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What uses a collection must not overtake its change.
+// Collection changes are fenced, because rules depend on them.
 var collectionKind = core.DocumentKind{Kind: catalog.DocumentCollection, Name: "product collection", Op: core.OpCollection,
 	Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 
-// CreateProductCollection creates a collection of the products and SKUs that the request
-// lists, or of those that meet its filter whenever somebody asks.
+// CreateProductCollection creates a static or filter-based collection of products and SKUs.
 func (e *Offers) CreateProductCollection(ctx context.Context, c core.Call, req *wire.ProductCollectionCreate) (*wire.ProductCollection, error) {
 	if err := e.MayEdit(ctx, &c); err != nil {
 		return nil, err
@@ -50,7 +49,6 @@ func (e *Offers) CreateProductCollection(ctx context.Context, c core.Call, req *
 	return e.renderCollection(e.core.Catalog.View(), d), nil
 }
 
-// goodsNamed finds products and SKUs by their ids or source ids.
 func (e *Offers) goodsNamed(c *core.Call, items []wire.CollectionItem) (list members, err error) {
 	v := e.core.Catalog.View()
 	for i := range items {
@@ -67,7 +65,7 @@ func (e *Offers) goodsNamed(c *core.Call, items []wire.CollectionItem) (list mem
 	return list, nil
 }
 
-// ProductCollection reads a collection by its id or name.
+// ProductCollection returns a collection by ID or name.
 func (e *Offers) ProductCollection(ctx context.Context, c core.Call, ref string) (*wire.ProductCollection, error) {
 	d, err := e.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
 	if err != nil {
@@ -82,11 +80,11 @@ func (e *Offers) ProductCollections(ctx context.Context, c core.Call, p Page) (*
 		func(v catalog.View, d *catalog.Document) wire.ProductCollection { return *e.renderCollection(v, d) })
 }
 
-// formerKind are the names that collections had. A rule may name a collection in plain words, and
-// would take it for a product that nobody buys: "none of them" would let every order pass.
+// formerKind stores former collection names. A rule that still uses one would otherwise treat it as
+// an unknown product, and a "none of" condition would pass every order.
 var formerKind = core.DocumentKind{Kind: catalog.DocumentFormer, Name: "name of a product collection", Op: core.OpCollection, Invalid: wire.KeyInvalidPayload}
 
-// DeleteProductCollection deletes a collection. Its products stay.
+// DeleteProductCollection deletes a collection but not its products.
 func (e *Offers) DeleteProductCollection(ctx context.Context, c core.Call, ref string) error {
 	d, err := e.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleUser)
 	if err != nil {
@@ -110,7 +108,8 @@ func (e *Offers) keepFormerName(ctx context.Context, c *core.Call, d *catalog.Do
 	return err
 }
 
-// UpdateProductCollection gives a collection another name, or another filter. When it returns, redemptions follow.
+// UpdateProductCollection changes a collection's name or filter. The change is in effect when it
+// returns.
 func (e *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	d, err := e.core.EditDocument(ctx, &c, collectionKind, ref, req, func(old *catalog.Document) (name string, body json.RawMessage, err error) {
 		now := e.renderCollection(e.core.Catalog.View(), old)
@@ -137,7 +136,7 @@ func (e *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref s
 	return e.renderCollection(e.core.Catalog.View(), d), nil
 }
 
-// CollectionProducts lists the products and SKUs that a collection has at the moment.
+// CollectionProducts lists a collection's current products and SKUs.
 func (e *Offers) CollectionProducts(ctx context.Context, c core.Call, ref string, p Page) (*wire.List[wire.CollectionProduct], error) {
 	d, err := e.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
 	if err != nil {
@@ -163,13 +162,13 @@ func (e *Offers) CollectionProducts(ctx context.Context, c core.Call, ref string
 	return e.listGoods(&c, p, v, has)
 }
 
-// anyGoods has the members of products and of SKUs, for filters.
+// anyGoods has the filterable fields of both products and SKUs.
 type anyGoods struct {
 	wire.SKU
 	Name string `json:"name"`
 }
 
-// listGoods lists the products and SKUs that match, in the order of their creation.
+// listGoods lists matching products and SKUs in creation order.
 func (e *Offers) listGoods(c *core.Call, p Page, v catalog.View, has func(*catalog.Document) bool) (*wire.List[wire.CollectionProduct], error) {
 	shape := ShapeOf[anyGoods]("product", wire.ListData)
 	return ListCatalog(e, c, ProjectOf(c, v), p, &CatalogList[catalog.Document, wire.CollectionProduct]{Shape: shape,
@@ -179,7 +178,6 @@ func (e *Offers) listGoods(c *core.Call, p Page, v catalog.View, has func(*catal
 		Show:    func(d *catalog.Document) wire.CollectionProduct { return e.renderGoods(v, d) }})
 }
 
-// pageOfGoods is a page of a list of two kinds of documents.
 func pageOfGoods(v catalog.View, q *catalog.Query[catalog.Document]) (page catalog.Page[catalog.Document]) {
 	var found []*catalog.Document
 	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
@@ -220,7 +218,7 @@ func (e *Offers) renderCollection(v catalog.View, d *catalog.Document) *wire.Pro
 	out := &wire.ProductCollection{ID: d.ID, Name: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "products_collection"}
 	var content setContent
 	if err := ReadContent(d.Body, &content); err != nil {
-		return out // a later version wrote it
+		return out // written by a newer version
 	}
 	out.Type, out.Filter = content.Type, content.Filter
 	if out.Type != wire.CollectionStatic {

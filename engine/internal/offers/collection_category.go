@@ -10,17 +10,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ProductCategory is a collection that could be made of the products whose metadata have its name.
+// ProductCategory is a proposed collection of the products whose metadata contains its name.
 type ProductCategory struct {
 	wire.ProductCollectionCreate
-	Keys     []string // under which products have it
+	Keys     []string // metadata keys that hold the name
 	Products int
 }
 
-// categoryKeysMax leaves a filter room for its conditions.
+// categoryKeysMax keeps a filter within its condition limit.
 const categoryKeysMax = 16
 
-// ProductCategories looks through the products of a project for some names, whatever their case.
+// ProductCategories searches product metadata for names, ignoring case.
 func (e *Offers) ProductCategories(project uint32, names []string) []ProductCategory {
 	all := make([]ProductCategory, len(names))
 	spelt := make([]map[string][]string, len(names)) // by key
@@ -30,7 +30,7 @@ func (e *Offers) ProductCategories(project uint32, names []string) []ProductCate
 	e.core.Catalog.View().EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
 		g := e.readGoods(goods{Product: d})
 		var metadata map[string]any
-		if json.Unmarshal(g.metadata(), &metadata) != nil { // it has none
+		if json.Unmarshal(g.metadata(), &metadata) != nil { // no metadata
 			return
 		}
 		for i, name := range names {
@@ -54,12 +54,13 @@ func (e *Offers) ProductCategories(project uint32, names []string) []ProductCate
 	return all
 }
 
-// SegmentOfGroup is a segment of the customers whose metadata have its name as their group.
+// SegmentOfGroup returns a segment of the customers whose metadata has name as their group.
 func SegmentOfGroup(name string) wire.SegmentCreate {
 	return wire.SegmentCreate{Name: name, Type: wire.SegmentAutoUpdate, Filter: namedFilter(name, map[string][]string{}, "group", "Group")}
 }
 
-// namedFilter asks the metadata for a name: as it is spelt under some keys, and under others as what comes later may spell it.
+// namedFilter builds a metadata filter for the observed spellings of name, plus its common
+// capitalizations under keys.
 func namedFilter(name string, spelt map[string][]string, keys ...string) wire.Raw {
 	first := len(string([]rune(name)[:1]))
 	for _, key := range keys {

@@ -86,8 +86,8 @@ func (co *checkout) commandBody() (*shard.Order, error) {
 	return q, nil
 }
 
-// proposal is what is proposed. One code leaves one record with all that the request said;
-// of several each leaves what it did, and the order's own record what the request said.
+// proposal builds the command body. A single code yields one record with the request details.
+// Stacked codes yield one record each, and the parent holds the details.
 func (ev *Evaluation) proposal() (*shard.Order, error) {
 	q := &ev.body
 	*q = shard.Order{Project: ev.project.Ordinal, Customer: ev.customer.ID, NewCustomer: ev.customer.Create, Session: ev.session.name, Parts: q.Parts[:0]}
@@ -120,9 +120,8 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 	return q, nil
 }
 
-// recordSteps fills in the details of several codes.
 func (ev *Evaluation) recordSteps(q *shard.Order) error {
-	// The lines as they came: what was done to them is in the steps.
+	// Store the undiscounted lines; the steps hold the discounts.
 	if refusal := promo.Replay(ev.cart.orNil(), nil, &ev.cart.plain); refusal != coupon.OK {
 		return core.Refused(ev.C, refusal, "")
 	}
@@ -130,7 +129,7 @@ func (ev *Evaluation) recordSteps(q *shard.Order) error {
 	steps := ev.ownSteps()
 	for i, p := range ev.chosen {
 		p.use.Details = nil
-		if ev.req.Order != nil { // by which lists find it
+		if ev.req.Order != nil { // for lookup by order
 			p.use.Details = ev.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
 		}
 		p.use.Details = p.keepPast(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))

@@ -97,7 +97,7 @@ func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	return true, nil
 }
 
-// ofRequest reports a refusal that is not about one of the codes: everything else is.
+// ofRequest reports whether o concerns the request instead of one of its codes.
 func ofRequest(o coupon.Outcome) bool {
 	return o == coupon.KeyConflict || o == coupon.CapacityExceeded || o.Internal()
 }

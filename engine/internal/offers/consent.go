@@ -10,11 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A consent is something that a customer agrees to, such as letters. It is a member of the
-// customer's metadata that the metadata schema of customers calls a boolean. So rules and
-// segments can ask for it, and it is erased with the customer.
+// A consent, such as a newsletter opt-in, is a boolean in the customer metadata schema. Rules and
+// segments can therefore use it, and it is erased with the customer.
 
-// consentProperty is what a property of a schema says of a consent.
 type consentProperty struct {
 	Type         string   `json:"type"`
 	Array        bool     `json:"array"`
@@ -22,7 +20,7 @@ type consentProperty struct {
 	DisplayNames wire.Raw `json:"display_names"`
 }
 
-// Consents lists what customers can agree to.
+// Consents lists the consents that customers can give.
 func (e *Offers) Consents(ctx context.Context, c core.Call) (*wire.Consents, error) {
 	out := &wire.Consents{Groups: wire.List[wire.ConsentGroup]{DataRef: wire.ListData, Data: []wire.ConsentGroup{}},
 		Consents: wire.List[wire.Consent]{DataRef: wire.ListData, Data: []wire.Consent{}}}
@@ -47,17 +45,17 @@ func (e *Offers) Consents(ctx context.Context, c core.Call) (*wire.Consents, err
 	return out, nil
 }
 
-// consentNamesSince is the version of the log whose nodes read a schema with names for customers.
+// consentNamesSince is the first log version that supports display names in schemas.
 const consentNamesSince = 3
 
-// checkConsentNames checks the names for customers that properties have. They wait for older nodes, which would enforce no
-// schema that has them.
+// checkConsentNames validates the display names of schema properties. They require an upgraded
+// cluster, because older nodes would not enforce such a schema.
 func (e *Offers) checkConsentNames(ctx context.Context, c *core.Call, said wire.Raw) error {
 	var properties map[string]struct {
 		Name  json.RawMessage `json:"display_name"`
 		Names json.RawMessage `json:"display_names"`
 	}
-	_ = json.Unmarshal(said, &properties) // promo.ReadSchema refuses what is of another type, here and below
+	_ = json.Unmarshal(said, &properties) // promo.ReadSchema reports type errors, here and below
 	for _, id := range slices.Sorted(maps.Keys(properties)) {
 		p, name := properties[id], ""
 		if p.Name == nil && p.Names == nil {
@@ -74,7 +72,7 @@ func (e *Offers) checkConsentNames(ctx context.Context, c *core.Call, said wire.
 	return nil
 }
 
-// UpdateConsents keeps what a customer agrees to, and what not.
+// UpdateConsents grants or revokes a customer's consents.
 func (e *Offers) UpdateConsents(ctx context.Context, c core.Call, customer string, said map[string]bool) error {
 	known, err := e.Consents(ctx, c)
 	if err != nil {

@@ -8,8 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Cursors are opaque to clients: a version, a kind, what the list needs to go on,
-// and 8 bytes of a keyed hash, so that only cursors that we made are read.
+// A cursor is opaque to clients: a version, a kind, the list's position and an 8-byte MAC.
 const cursorVersion = 1
 
 type cursorKind byte
@@ -20,7 +19,7 @@ const (
 	CursorCodes     cursorKind = 3
 	CursorCatalog   cursorKind = 4
 	cursorRefusals  cursorKind = 5
-	CursorExport    cursorKind = 6 // a link to a file
+	CursorExport    cursorKind = 6 // a download link
 	CursorPoints    cursorKind = 7
 	cursorBytesMax             = 2048
 	cursorMACBytes             = 8

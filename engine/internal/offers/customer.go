@@ -13,8 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// PutCustomer creates a customer, or with a known id or source id changes the
-// fields that the request has. Without both the key decides who is created.
+// PutCustomer creates a customer, or updates the one with the request's ID or source ID. Without
+// either, the idempotency key identifies the new customer.
 func (e *Offers) PutCustomer(ctx context.Context, c core.Call, req *wire.Customer) (*wire.CustomerAnswer, error) {
 	id, err := e.StoreCustomer(ctx, &c, req)
 	if err != nil {
@@ -24,7 +24,7 @@ func (e *Offers) PutCustomer(ctx context.Context, c core.Call, req *wire.Custome
 	return e.changedCustomer(&c, id)
 }
 
-// StoreCustomer is PutCustomer for who needs no answer but the id.
+// StoreCustomer is PutCustomer, returning only the ID.
 func (e *Offers) StoreCustomer(ctx context.Context, c *core.Call, req *wire.Customer) (coupon.ID, error) {
 	if err := e.MayEdit(ctx, c); err != nil {
 		return coupon.ID{}, err
@@ -51,7 +51,8 @@ func (e *Offers) StoreCustomer(ctx context.Context, c *core.Call, req *wire.Cust
 	return id, err
 }
 
-// AsKnownHere leaves out the id that another server gave, where more is said: a customer can be sent on as it was read.
+// AsKnownHere drops an ID issued by another server if the request has other identifying fields, so
+// that exported customers can be sent unchanged.
 func (e *Offers) AsKnownHere(req *wire.Customer) *wire.Customer {
 	if _, ours := e.core.Secret.ParseID(coupon.PrefixCustomer, req.ID); ours || req.SourceID+req.Email+req.Phone+req.Name == "" {
 		return req
@@ -61,8 +62,8 @@ func (e *Offers) AsKnownHere(req *wire.Customer) *wire.Customer {
 	return &here
 }
 
-// nameAfter finds what a create calls the customer: the id, the source id, the e-mail
-// address or the phone, the key (whose slot and receipt a retry finds, P3), or nothing at all.
+// nameAfter chooses the customer's lookup name, in order of preference: ID, source ID, email or
+// phone, idempotency key (so that a retry finds its slot and receipt, P3), or a random value.
 func (ch *customerChange) nameAfter(req *wire.Customer) error {
 	e, c := ch.e, ch.c
 	p := ProjectOf(c, e.core.Catalog.View())
@@ -91,9 +92,8 @@ func (ch *customerChange) nameAfter(req *wire.Customer) error {
 	return nil
 }
 
-// drawName gives a customer who was named after a key a source of their own, in the
-// slot that follows from the key: identical requests meet there at one receipt, and
-// a key that is used again after its receipt is gone finds nobody's name.
+// drawName replaces a key-derived name with a random one in the same slot. Retries then find the
+// same receipt, and a key reused after its receipt expires matches no customer.
 func (ch *customerChange) drawName() {
 	var b [16]byte
 	rand.Read(b[:]) // never fails
@@ -108,7 +108,7 @@ func (e *Offers) MayEdit(ctx context.Context, c *core.Call) error {
 	return core.StillAllowed(c, e.core.Catalog.View())
 }
 
-// Customer reads a customer by id or source id, linearizably.
+// Customer returns a customer by ID or source ID. The read is linearizable.
 func (e *Offers) Customer(ctx context.Context, c core.Call, ref string) (*wire.CustomerAnswer, error) {
 	v, err := e.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
@@ -117,7 +117,7 @@ func (e *Offers) Customer(ctx context.Context, c core.Call, ref string) (*wire.C
 	return e.countedCustomer(ctx, &c, v.ID)
 }
 
-// CurrentCustomer reads a customer by id or source id after a read index.
+// CurrentCustomer reads a customer by ID or source ID after a read index.
 func (e *Offers) CurrentCustomer(ctx context.Context, c *core.Call, ref, role string) (*shard.CustomerView, error) {
 	if err := e.core.Admit(ctx, c, role); err != nil {
 		return nil, err
@@ -137,7 +137,7 @@ func (e *Offers) CurrentCustomer(ctx context.Context, c *core.Call, ref, role st
 	return v, nil
 }
 
-// readCustomer reads a customer; uncounted says why the answer has no summary.
+// readCustomer renders a customer. uncounted is the error that prevented a summary.
 func (e *Offers) readCustomer(c *core.Call, id coupon.ID) (out *wire.CustomerAnswer, uncounted, err error) {
 	var v shard.CustomerView
 	var said wire.Customer
@@ -151,11 +151,11 @@ func (e *Offers) readCustomer(c *core.Call, id coupon.ID) (out *wire.CustomerAns
 	return out, e.customerCounts(c, v.ID, out), nil
 }
 
-// changedCustomer reads a customer after a change. One who was forgotten since,
-// before a retry, has the id of then and no profile.
+// changedCustomer renders a customer after a change. If they were erased before a retry, it returns
+// their ID without a profile.
 func (e *Offers) changedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
 	out, uncounted, err := e.readCustomer(c, id)
-	if uncounted != nil { // the change was made: it is not refused for what is beside it
+	if uncounted != nil { // the change itself succeeded
 		e.core.Log.Info("returning an updated customer without a summary", "reason", uncounted)
 	}
 	if !core.IsKey(err, wire.KeyNotFound) {
@@ -173,8 +173,8 @@ func (e *Offers) changedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerAnsw
 	return out, nil
 }
 
-// UpdateCustomer changes the fields that the request names, and of metadata the keys; null
-// clears one. An address is one field: half of two would be nobody's.
+// UpdateCustomer applies a partial update; null clears a field. Metadata is merged by key, and the
+// address is replaced as a whole.
 func (e *Offers) UpdateCustomer(ctx context.Context, c core.Call, ref string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
 	if err := e.MayEdit(ctx, &c); err != nil {
 		return nil, err
@@ -222,9 +222,8 @@ func patchCustomer(now *wire.Customer, req *wire.CustomerUpdate) {
 	now.Metadata = now.Metadata.Patch(req.Metadata.Value)
 }
 
-// DeleteCustomer forgets a customer: the key of the profile is destroyed, soon
-// also in the log and the snapshots (node/erase.go). Backups made before still have it.
-// Redemptions keep an id that means nobody.
+// DeleteCustomer erases a customer by destroying their profile key, which is soon purged from the
+// log and snapshots too. Earlier backups still contain it. Redemptions retain an anonymous ID.
 func (e *Offers) DeleteCustomer(ctx context.Context, c core.Call, ref string) error {
 	id, err := e.forget(ctx, &c, ref)
 	if err == nil {
@@ -233,7 +232,7 @@ func (e *Offers) DeleteCustomer(ctx context.Context, c core.Call, ref string) er
 	return err
 }
 
-// DeleteCustomerPermanently is DeleteCustomer, with the answer that clients of the older path read.
+// DeleteCustomerPermanently is DeleteCustomer with the response of the legacy endpoint.
 func (e *Offers) DeleteCustomerPermanently(ctx context.Context, c core.Call, ref string) (*wire.PermanentDeletion, error) {
 	id, err := e.forget(ctx, &c, ref)
 	if err != nil {
@@ -244,7 +243,7 @@ func (e *Offers) DeleteCustomerPermanently(ctx context.Context, c core.Call, ref
 		RelatedObjectID: customer, RelatedObject: "customer", Status: wire.AsyncDone, Data: wire.DeletedData{Customer: 1}, Object: "pernament_deletion"}, nil
 }
 
-// forget returns the id that the customer had.
+// forget erases a customer and returns their ID.
 func (e *Offers) forget(ctx context.Context, c *core.Call, ref string) (coupon.ID, error) {
 	var nobody coupon.ID
 	if err := e.MayEdit(ctx, c); err != nil {
@@ -269,7 +268,7 @@ func (e *Offers) forget(ctx context.Context, c *core.Call, ref string) (coupon.I
 	if err := e.mayForget(c); err != nil {
 		return nobody, err
 	}
-	defer e.node.EraseSoon() // also when the outcome is unknown
+	defer e.node.EraseSoon() // even if the outcome is unknown
 	e.Above.DropMailsTo(c.Caller.Project, customer)
 	cmd := e.core.Command(c, shard.KindForget, name.Slot(), id, e.core.Catalog.View().Index())
 	reply, err := e.core.Propose(ctx, g, shard.AppendForget(cmd, &shard.Forget{Project: c.Caller.Project, ID: customer}))
@@ -285,7 +284,7 @@ func (e *Offers) forget(ctx context.Context, c *core.Call, ref string) (coupon.I
 	return customer, e.listErasure(c)
 }
 
-// mayForget is MayChange for what has to be on the list of erasures afterwards.
+// mayForget is MayChange plus a capacity check of the erasure list.
 func (e *Offers) mayForget(c *core.Call) error {
 	if err := e.core.MayChange(c); err != nil {
 		return err
@@ -299,7 +298,7 @@ func (e *Offers) mayForget(c *core.Call) error {
 	return nil
 }
 
-// listErasure puts what was forgotten on the list, before it is acknowledged.
+// listErasure updates the erasure list. It must precede the acknowledgment.
 func (e *Offers) listErasure(c *core.Call) error {
 	if err := e.node.Erasures.CatchUp(e.core.Shards); err != nil {
 		e.core.Log.Error("failed to add a customer to the erasure list", "error", err)

@@ -11,13 +11,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A change of a customer reads the encrypted profile, edits it here and writes it
-// back on the condition that nobody else has meanwhile: the shard cannot read it.
+// The shard cannot decrypt profiles, so an update is a read-modify-write with a version check.
 
-// CustomerName is what a request calls a customer: a public id, or the hash of a source
-// id, an e-mail address or a phone.
+// CustomerName identifies a customer by public ID, or by the hash of a source ID, email address or
+// phone number.
 type CustomerName struct {
-	ID     coupon.ID // zero for a name by source
+	ID     coupon.ID // zero if source is set
 	source coupon.Hash
 }
 
@@ -28,8 +27,8 @@ func (e *Offers) CustomerName(p *catalog.Project, ref string) CustomerName {
 	return CustomerName{source: e.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(ref))}
 }
 
-// Mark is the same before the customer's creation and after the forgetting. The two
-// kinds of names have marks that do not meet: a source hash is one of 2^128.
+// Mark returns a value that is stable before creation and after erasure. Source hashes have 128
+// bits, so they do not collide with IDs.
 func (n CustomerName) Mark() coupon.Hash {
 	if n.ID != (coupon.ID{}) {
 		return coupon.Hash{Hi: uint64(n.ID.Slot), Lo: n.ID.Seq}
@@ -44,7 +43,7 @@ func (n CustomerName) Slot() uint16 {
 	return n.source.Slot()
 }
 
-// find returns the id of the customer with the name, and whether there is one now.
+// find returns the customer's ID and whether they exist.
 func (n CustomerName) find(state *shard.Shard, project uint32) (coupon.ID, bool) {
 	if n.ID == (coupon.ID{}) {
 		return state.CustomerBySource(n.source)
@@ -53,9 +52,8 @@ func (n CustomerName) find(state *shard.Shard, project uint32) (coupon.ID, bool)
 	return state.Lead(n.ID), ok && of == project
 }
 
-// identifyCustomerChange gives a change of a customer its identity. The anchor of
-// its key is the name that the request gave, and is hashed into the key: a retry
-// comes with the same name, also when the name means nobody any more (P3).
+// identifyCustomerChange returns the idempotency identity of a change. The key is anchored to the
+// requested name, which a retry repeats even after the customer is erased (P3).
 func (e *Offers) identifyCustomerChange(c *core.Call, op core.Operation, name CustomerName, said ...[]byte) core.Identity {
 	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted, Fingerprint: e.core.FingerprintOf(op, said...)}
 	if c.Key != "" {
@@ -66,28 +64,26 @@ func (e *Offers) identifyCustomerChange(c *core.Call, op core.Operation, name Cu
 	return id
 }
 
-// customerChange is one change of a customer on its way.
 type customerChange struct {
 	e    *Offers
 	c    *core.Call
 	name CustomerName
-	id   core.Identity // zero for a change that is part of another and has no key of its own
-	// create is what is said of a customer who does not exist yet; nil where one
-	// has to exist.
+	id   core.Identity // zero if part of another operation
+	// create is the profile of a new customer; nil if the customer must exist.
 	create *wire.Customer
-	drawn  bool           // the name was made up and is nobody's
-	said   *wire.Customer // what has names for the customer; nil for none
-	// from is a customer who is to be merged into this one, whoever that is.
+	drawn  bool           // name is synthetic
+	said   *wire.Customer // supplies the identifiers; may be nil
+	// from is a customer to merge into this one.
 	from      CustomerName
 	edit      func(now *wire.Customer)
-	former    formerKeys       // of who is part of the customer
+	former    formerKeys       // of merged customers
 	unchanged decryptedProfile // the stored profile, if the change left it as it was
 }
 
 func (ch *customerChange) group() *core.ShardGroup { return ch.e.core.ShardOf(ch.name.Slot()) }
 
-// run makes the change and returns the customer's id: that of then, when the key
-// was answered before. A customer who does not exist is a *wire.Error not_found.
+// run applies or replays the change and returns the customer's ID. A missing customer is a
+// not_found error.
 func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 	for range core.EditAttemptsMax {
 		if id, done, err := ch.e.storedCustomer(ch.c, ch.name, shard.KindCustomer, ch.id); done {
@@ -115,8 +111,7 @@ func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 	return coupon.ID{}, core.Fail(ch.c, wire.KeyUnavailable, "The customer was modified concurrently; try again")
 }
 
-// storedCustomer answers from the receipt of an earlier attempt, or with the
-// conflict of another request under its key.
+// storedCustomer returns the result stored under the idempotency key, or a key conflict.
 func (e *Offers) storedCustomer(c *core.Call, name CustomerName, kind shard.Kind, id core.Identity) (of coupon.ID, done bool, err error) {
 	var rec shard.Record
 	if found, err := e.core.ShardOf(name.Slot()).Receipt(shard.KeyRef{Kind: kind, Slot: name.Slot(), Key: id.Key}, &rec); !found {
@@ -131,7 +126,7 @@ func (e *Offers) storedCustomer(c *core.Call, name CustomerName, kind shard.Kind
 	return rec.Customer, true, nil
 }
 
-// recognise finds whom the change is about, and who else turns out to be the same.
+// recognise finds the customer and any duplicates to merge.
 func (ch *customerChange) recognise() (who person, err error) {
 	id := coupon.ID{}
 	if ch.create == nil {
@@ -150,8 +145,8 @@ func (ch *customerChange) recognise() (who person, err error) {
 	return ch.e.recognise(id, names), nil
 }
 
-// compose is the customer as it is to be, and the version that this was read from;
-// nil for a change that changes nothing and has no key to be remembered.
+// compose returns the updated customer and its base version, or nil for a no-op without an
+// idempotency key.
 func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32, err error) {
 	if who.id == (coupon.ID{}) {
 		if err := ch.e.CheckMetadata(ch.c, SchemaCustomer, "metadata", ch.create.Metadata); err != nil {
@@ -159,14 +154,14 @@ func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32,
 		}
 		r := CustomerRef{Source: ch.name.source, Said: ch.create}
 		if err = r.NewCustomer(ch.c, who.names()); err == nil {
-			r.Create.Fresh = true // who was created meanwhile keeps the profile
+			r.Create.Fresh = true // do not overwrite a concurrent creation
 		}
 		return r.Create, 0, err
 	}
 	var v shard.CustomerView
 	var now wire.Customer
 	if !ch.group().State.Customer(ch.c.Caller.Project, who.id, &v) {
-		return nil, 0, core.Missing(ch.c, "customer", ch.e.CustomerID(who.id)) // forgotten this instant
+		return nil, 0, core.Missing(ch.c, "customer", ch.e.CustomerID(who.id)) // erased concurrently
 	}
 	if ch.former, err = decryptWhole(&v, &now); err != nil {
 		return nil, 0, core.AsWire(ch.c, err)

@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// customerCounts fills in what the views count for a customer. With an error the answer has
-// no summary: zeros would say that she never bought anything.
+// customerCounts fills in a customer's summary from the views. On error the summary is marked
+// unknown, since zeros would be misleading.
 func (e *Offers) customerCounts(c *core.Call, id coupon.ID, out *wire.CustomerAnswer) error {
 	persons := e.core.ShardOf(id.Slot).State.Persons(id)
 	for _, other := range persons {
@@ -56,10 +56,10 @@ func (e *Offers) customerCounts(c *core.Call, id coupon.ID, out *wire.CustomerAn
 	return nil
 }
 
-// heldCardsMax bounds the codes of a customer that are looked at for points.
+// heldCardsMax bounds the codes scanned for a customer's points.
 const heldCardsMax = 1000
 
-// sumPoints adds up the loyalty cards that a customer has, as they are now.
+// sumPoints totals a customer's current loyalty cards.
 func (e *Offers) sumPoints(c *core.Call, persons []coupon.ID, out *wire.CustomerAnswer) error {
 	v := e.core.Catalog.View()
 	p, all, programs := ProjectOf(c, v), &out.Summary.Redemptions.LoyaltyCard, map[string]wire.ProgramPoints{}
@@ -83,7 +83,7 @@ func (e *Offers) sumPoints(c *core.Call, persons []coupon.ID, out *wire.Customer
 	return nil
 }
 
-// addProgram adds a card to where a customer stands in its program. Of several cards the first that has a tier names it.
+// addProgram adds a card to its program's totals. The first card with a tier sets the tier.
 func (e *Offers) addProgram(c *core.Call, v catalog.View, card *shard.CodeView, programs map[string]wire.ProgramPoints) error {
 	program := v.Campaign(card.Campaign)
 	if program == nil {
@@ -98,7 +98,7 @@ func (e *Offers) addProgram(c *core.Call, v catalog.View, card *shard.CodeView, 
 	return err
 }
 
-// AwaitViews waits, after a start, until the views have caught up.
+// AwaitViews waits until the views have caught up with the journals.
 func (e *Offers) AwaitViews(ctx context.Context) error {
 	for _, g := range e.core.Shards {
 		if err := e.Views.WaitFor(ctx, g.Index, g.State.LastSeq()); err != nil {
@@ -108,8 +108,7 @@ func (e *Offers) AwaitViews(ctx context.Context) error {
 	return nil
 }
 
-// countedCustomer is readCustomer for who asks for nothing but the customer: the answer has
-// the summary, and waits for it where the views are being built.
+// countedCustomer is readCustomer with a mandatory summary. It waits if the views are being built.
 func (e *Offers) countedCustomer(ctx context.Context, c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
 	out, uncounted, err := e.readCustomer(c, id)
 	if errors.Is(uncounted, views.ErrNotReady) {

@@ -14,22 +14,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A customer's profile is encrypted before it enters a command: the log, the
-// journal and events hold bytes that nobody can read once the key is destroyed.
-// It is AES-256-GCM with a key of the customer's own, drawn when it is created: 12
-// bytes of nonce, then the ciphertext of
+// A profile is encrypted before it enters a command, so destroying the customer's key makes it
+// unreadable in the log, journal and events. The cipher is AES-256-GCM with a random key per
+// customer. The format is a 12-byte nonce, new for each version, followed by the ciphertext of
 //
-//	uvarint length of the source id | source id | canonical profile
+//	uvarint source ID length | source ID | canonical profile
 //
-// A new nonce is drawn for each version of the profile. Of a customer into whom others were merged this stands in front, since
-// what was written down of them is encrypted with their own keys (customer_texts.go):
+// After a merge, the plaintext is prefixed with the merged customers' keys, which their metadata
+// strings still need:
 //
-//	uvarint formerKeysMark | uvarint count | of each: key 32 bytes
+//	uvarint formerKeysMark | uvarint count | 32 bytes per key
 
-// formerKeysMark is longer than any source id.
+// formerKeysMark exceeds the length of any source ID.
 const formerKeysMark = 1 << 14
 
-// formerKeys are those of customers who were merged into one.
+// formerKeys are the data keys of merged customers.
 type formerKeys [][shard.DataKeyBytes]byte
 
 var errProfile = errors.New("failed to decrypt a customer profile")
@@ -65,13 +64,13 @@ func (p decryptedProfile) orDecrypt(v *shard.CustomerView) (*wire.Customer, erro
 	return c, DecryptProfile(v, c)
 }
 
-// DecryptProfile reads what encryptProfile made. c's strings belong to c.
+// DecryptProfile reverses encryptProfile. c owns its strings.
 func DecryptProfile(v *shard.CustomerView, c *wire.Customer) error {
 	_, err := decryptWhole(v, c)
 	return err
 }
 
-// decryptWhole is DecryptProfile, with the keys of those who were merged into the customer.
+// decryptWhole is DecryptProfile that also returns the keys of merged customers.
 func decryptWhole(v *shard.CustomerView, c *wire.Customer) (former formerKeys, err error) {
 	gcm, err := newGCM(&v.DataKey)
 	if err != nil {
@@ -109,7 +108,6 @@ func (f formerKeys) append(dst []byte) []byte {
 	return dst
 }
 
-// readFormerKeys returns what stands behind them.
 func readFormerKeys(plain []byte) (former formerKeys, rest []byte, err error) {
 	mark, k := binary.Uvarint(plain)
 	if k <= 0 || mark != formerKeysMark {

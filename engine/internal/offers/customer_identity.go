@@ -9,26 +9,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// WHO IS WHO. A request names its customer by an id, a source id, an e-mail address, a
-// phone: by one of them or by several. Each name leads to one customer, whoever had it
-// first. Who has a source id has an account; a guest has none.
+// Identity resolution. A request names its customer by any of ID, source ID, email address and
+// phone number. Each identifier belongs to the first customer that used it. A customer with a
+// source ID is an account; one without is a guest.
 //
-//  1. The customer is the one with the id, else the one with the source id.
-//  2. Where nobody has the source id yet, a guest with the address or the phone gets it:
-//     the guest has opened an account.
-//  3. Without id and source id it is an account that the address or the phone leads to,
-//     else a guest, else somebody new.
-//  4. Names that nobody has are the customer's from then on.
-//  5. Guests whom the other names lead to are the same customer, and are merged. Accounts
-//     are not: that is for MergeCustomers.
-//  6. A stronger name that speaks against a weaker one silences it. A source id is stronger
-//     than an address, that than a phone. So an address does not make two accounts one, and
-//     a phone leads to nobody who has another address than this customer: people share
-//     phones, and what was merged is never parted.
+//	1. The ID takes precedence, then the source ID.
+//	2. An unused source ID goes to a guest with a matching email or phone.
+//	3. Without either, email or phone selects an account, then a guest, else a new customer.
+//	4. Unused identifiers are added to the customer.
+//	5. Guests matched by other identifiers are merged. Accounts require MergeCustomers.
+//	6. On conflict, source ID overrides email, and email overrides phone.
 //
-// A limit must not depend on who logs in when, so all of it happens before the redemption
-// is counted. With several shards the records of one customer could lie in two
-// of them, and no command changes both: there the first name decides alone.
+// An email address therefore never merges two accounts, and a phone never matches a customer with a
+// different email: phones are shared, and merges are irreversible.
+//
+// Resolution precedes counting, so that limits do not depend on when a customer logs in. With
+// several shards only the strongest identifier is used, because no command spans shards.
 
 // Values of a project's email_identity.
 const (
@@ -36,8 +32,7 @@ const (
 	emailMailbox = "mailbox"
 )
 
-// SaidNames appends the names that a request has for its customer, without the id and
-// the strongest first.
+// SaidNames appends a request's customer identifiers other than the ID, strongest first.
 func (e *Offers) SaidNames(names []shard.Name, p *catalog.Project, said *wire.Customer) []shard.Name {
 	if said.ID == "" && said.SourceID != "" {
 		names = append(names, shard.Name{Hash: e.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(said.SourceID)), Kind: shard.NameSource})
@@ -55,13 +50,13 @@ func (e *Offers) SaidNames(names []shard.Name, p *catalog.Project, said *wire.Cu
 	return names
 }
 
-// NamesSaidMax is how many names a request can have.
+// NamesSaidMax is the maximum number of identifiers in a request.
 const NamesSaidMax = 3
 
-// person is whom names lead to.
+// person is the result of identity resolution.
 type person struct {
-	id     coupon.ID   // zero for somebody new
-	guests []coupon.ID // who are the same customer, as it turns out
+	id     coupon.ID   // zero for a new customer
+	guests []coupon.ID // to merge into the customer
 
 	unclaimed [NamesSaidMax]shard.Name // see names
 	count     int
@@ -74,12 +69,12 @@ func (p *person) names() []shard.Name { return p.unclaimed[:p.count] }
 // or zero. It reads and changes nothing; the shard refuses what was otherwise by then.
 func (e *Offers) recognise(id coupon.ID, names []shard.Name) person {
 	var who person
-	guest, email := false, false // what is known of the customer so far
+	guest, email := false, false // properties of the match so far
 	if id != (coupon.ID{}) {
 		state := e.core.ShardOf(id.Slot).State
 		who.id, email = state.Lead(id), state.Known(id).Email
 	}
-	// Whom an id or a source id names is no other account.
+	// An ID or source ID rules out other accounts.
 	settled := id != (coupon.ID{}) || len(names) > 0 && names[0].Kind == shard.NameSource
 	for _, n := range names {
 		k := e.core.ShardOf(n.Hash.Slot()).State.Named(n.Hash)
@@ -89,7 +84,7 @@ func (e *Offers) recognise(id coupon.ID, names []shard.Name) person {
 			who.unclaimed[who.count] = n
 			who.count++
 		case k.ID == who.id || slices.Contains(who.guests, k.ID):
-		case n.Kind == shard.NamePhone && k.Email && email: // somebody else has that phone, too
+		case n.Kind == shard.NamePhone && k.Email && email: // a shared phone
 		case n.Kind == shard.NameSource, k.Guest && who.id == (coupon.ID{}):
 			who.id, guest, email = k.ID, k.Guest, email || k.Email
 		case k.Guest:
@@ -106,7 +101,8 @@ func (e *Offers) recognise(id coupon.ID, names []shard.Name) person {
 
 func (e *Offers) LeadingID(id coupon.ID) coupon.ID { return e.core.ShardOf(id.Slot).State.Lead(id) }
 
-// IsOnePerson reports whether two ids are one customer. Who does not exist yet is nobody else.
+// IsOnePerson reports whether two IDs are the same customer. A customer not yet created matches no
+// other.
 func (e *Offers) IsOnePerson(a, b coupon.ID) bool {
 	return a == b || a.Slot < coupon.Slots && e.LeadingID(a) == e.LeadingID(b)
 }

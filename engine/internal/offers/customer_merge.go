@@ -10,10 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// MergeCustomers makes two customers one: the one that ref names stays, and the one that
-// the request names leads there from then on, with every id and name. Counts of limits
-// are the sum over both, codes that either holds may be used, and what the profile of the
-// first does not say is taken from the other. It cannot be undone.
+// MergeCustomers irreversibly merges the request's customer into ref, which takes over their IDs,
+// identifiers and codes. Limit usage is summed, and empty profile fields are filled in.
 func (e *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, req *wire.CustomerMerge) (*wire.CustomerAnswer, error) {
 	if err := e.MayEdit(ctx, &c); err != nil {
 		return nil, err
@@ -42,9 +40,8 @@ func (e *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, re
 	return e.changedCustomer(&c, id)
 }
 
-// unite adds to a change the names and the customers who turn out to be one with it. Past
-// the bounds of the shard a name or a guest stays what it is: a redemption does not fail by
-// it. Who asks for a merge is told.
+// unite adds new identifiers and merged customers to q. Those beyond the shard's limits are
+// skipped, so that a redemption does not fail. An explicit merge returns an error instead.
 func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.CustomerView, now *wire.Customer) error {
 	if v.Names+len(who.names()) <= shard.NamesMax {
 		q.Names = who.names()
@@ -62,7 +59,7 @@ func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.Custome
 			return nil
 		}
 		if !state.Customer(q.Project, guest, &other) || other.ID != guest {
-			continue // gone by now, or part of somebody else
+			continue // erased or merged concurrently
 		}
 		if err := ch.adopt(q, &other, now); err != nil {
 			return err
@@ -71,13 +68,13 @@ func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.Custome
 	if ch.from == (CustomerName{}) {
 		return nil
 	}
-	// Whoever it is by now: a merge that is acknowledged has happened.
+	// Follow earlier merges, so that an acknowledged merge always takes effect.
 	from, known := ch.from.find(state, q.Project)
 	switch {
 	case !known || !state.Customer(q.Project, from, &other):
 		return core.MissingRef(ch.c, "customer", "", "from")
 	case other.ID == v.ID:
-		return nil // they are one already
+		return nil // already merged
 	case persons+len(state.Persons(other.ID)) > shard.PersonsMax:
 		return core.Field(ch.c, wire.KeyInvalidCustomer, "from", fmt.Sprintf("would exceed the limit of %d IDs per customer", shard.PersonsMax))
 	}
@@ -85,11 +82,10 @@ func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.Custome
 	return ch.adopt(q, &other, now)
 }
 
-// profileBytesMax is encryptedBytesMax less the source id and what the encryption adds.
+// profileBytesMax leaves space for the source ID and encryption overhead.
 const profileBytesMax = encryptedBytesMax - wire.IDBytesMax - 64
 
-// adopt merges another customer into the change, and into the profile what that does not
-// say yet.
+// adopt merges another customer into q and fills in missing profile fields.
 func (ch *customerChange) adopt(q *shard.Customer, v *shard.CustomerView, now *wire.Customer) error {
 	var other wire.Customer
 	keys, err := decryptWhole(v, &other)
@@ -97,7 +93,7 @@ func (ch *customerChange) adopt(q *shard.Customer, v *shard.CustomerView, now *w
 		return core.AsWire(ch.c, err)
 	}
 	if keys = slices.Concat(ch.former, keys, formerKeys{v.DataKey}); !ch.e.encryptsTexts() {
-		keys = nil // nothing needs them
+		keys = nil // not needed
 	}
 	said, room := *now, profileBytesMax-len(keys)*shard.DataKeyBytes
 	*now = other
@@ -106,10 +102,10 @@ func (ch *customerChange) adopt(q *shard.Customer, v *shard.CustomerView, now *w
 		now.SourceID = said.SourceID
 	}
 	if len(now.AppendProfile(nil)) > room {
-		*now = said // two long profiles do not fit in one
+		*now = said // the merged profile is too large
 	}
 	if len(now.AppendProfile(nil)) > room && !q.Accounts {
-		return nil // a guest stays apart; who asks for a merge is told
+		return nil // leave the guest unmerged; an explicit merge fails later
 	}
 	q.Merged = append(q.Merged, shard.Merged{ID: v.ID, Version: v.Version})
 	ch.former = keys

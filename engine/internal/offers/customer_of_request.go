@@ -13,34 +13,30 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CustomerRef is the customer of a request: known by id, or by a name that may not have
-// been seen yet, or nobody.
+// CustomerRef is a request's customer: an existing one, one yet to be created, or none.
 type CustomerRef struct {
 	ID        coupon.ID      // zero while unknown
-	name      CustomerName   // as the request has it
-	Source    coupon.Hash    // the mark of the name; zero for nobody
-	Said      *wire.Customer // what the request says of the customer; nil for nothing new
+	name      CustomerName   // as requested
+	Source    coupon.Hash    // hash of name; zero without a customer
+	Said      *wire.Customer // nil if the request adds nothing
 	Create    *shard.Customer
 	group     *core.ShardGroup
 	decrypted decryptedProfile // set by SettleCustomer
 	spare     *shard.Customer  // memory for Create, or nil
-	// guests are customers who turn out to be the same: see customer_identity.go. They count as the
-	// customer before that is written down.
+	// guests are duplicates that count as this customer before their merge is committed.
 	guests []coupon.ID
-	// nameless is a customer of whom only a profile is said: the name was drawn, and
-	// nobody will be recognised by it. To a limit of customers that is nobody.
+	// nameless is set for a profile without identifiers. Per-customer limits treat it as no
+	// customer.
 	nameless bool
-	// Missing refuses a request that names by id a customer who does not exist. It
-	// stands behind the receipt: who was there at the first attempt may have been
-	// forgotten since (P3).
+	// Missing is the error for an unknown customer ID. A receipt takes precedence, because the
+	// customer may have been erased since the first attempt (P3).
 	Missing *wire.Error
-	// profile stands for a customer without id and source id: source is drawn anew for
-	// each request, or follows from a setting, and a retry must still be the same request.
-	// It stands for an id that no customer can have, too.
+	// profile replaces Source in the fingerprint when that is random or depends on settings, and
+	// when the ID is malformed.
 	profile coupon.Hash
 }
 
-// Home is the shard that the customer is on, or will be; nil for nobody.
+// Home returns the customer's current or future shard, or nil without a customer.
 func (r *CustomerRef) Home(e *Offers) *core.ShardGroup {
 	if r.ID != (coupon.ID{}) {
 		return e.core.ShardOf(r.ID.Slot)
@@ -48,7 +44,7 @@ func (r *CustomerRef) Home(e *Offers) *core.ShardGroup {
 	return r.group
 }
 
-// Mark is what the fingerprint of a request knows of its customer.
+// Mark returns the customer's contribution to the request fingerprint.
 func (r *CustomerRef) Mark() coupon.Hash {
 	if !r.profile.IsZero() {
 		return r.profile
@@ -56,8 +52,7 @@ func (r *CustomerRef) Mark() coupon.Hash {
 	return r.Source
 }
 
-// stranger stands for a customer who comes into being with this request: not
-// nobody, and no holder's equal.
+// stranger represents a customer that this request creates. It is nonzero and matches no owner.
 var stranger = coupon.ID{Slot: coupon.Slots, Seq: 2}
 
 func (r *CustomerRef) Who() coupon.ID {
@@ -70,7 +65,7 @@ func (r *CustomerRef) Who() coupon.ID {
 	return r.ID
 }
 
-// IdentifyCustomer finds who a request speaks of. It writes nothing.
+// IdentifyCustomer resolves a request's customer without writing anything.
 func (e *Offers) IdentifyCustomer(c *core.Call, p *catalog.Project, said *wire.Customer) (CustomerRef, error) {
 	switch said = e.byOwnID(p, e.named(said)); {
 	case said == nil:
@@ -93,10 +88,8 @@ func (e *Offers) IdentifyCustomer(c *core.Call, p *catalog.Project, said *wire.C
 	return CustomerRef{}, nil
 }
 
-// named is what a request says of its customer, without names that lead to nobody: a source id
-// that says nothing would make all guests one customer, whose one use is gone with the first of
-// them. An id of another system gives way to the source id beside it, since clients that moved here
-// keep both.
+// named drops a placeholder source ID, which would make all guests share one limit. It also drops
+// another system's ID in favor of the source ID, since migrated clients send both.
 func (e *Offers) named(said *wire.Customer) *wire.Customer {
 	if said == nil || said.SourceID == "" {
 		return said
@@ -118,8 +111,8 @@ func (e *Offers) named(said *wire.Customer) *wire.Customer {
 	return &named
 }
 
-// byOwnID is what a request says of its customer, where it has put her id in the place of a source id: else a second
-// customer would come into being, who holds nothing. One who has that text as a source id stays who is meant.
+// byOwnID treats a Scrip ID sent as source_id as the ID, to avoid creating a duplicate. A customer
+// who has that text as their source ID takes precedence.
 func (e *Offers) byOwnID(p *catalog.Project, said *wire.Customer) *wire.Customer {
 	if said == nil || said.ID != "" || !strings.HasPrefix(said.SourceID, coupon.PrefixCustomer) {
 		return said
@@ -158,12 +151,12 @@ func (e *Offers) customerByID(c *core.Call, p *catalog.Project, said *wire.Custo
 	return r
 }
 
-// customerByNames is for a request that has an e-mail address or a phone.
+// customerByNames resolves a request that has an email address or phone number.
 func (e *Offers) customerByNames(said *wire.Customer, names []shard.Name) CustomerRef {
 	first := names[0]
 	r := CustomerRef{Source: first.Hash, name: CustomerName{source: first.Hash}, group: e.core.ShardOf(first.Hash.Slot()), Said: said}
 	if first.Kind != shard.NameSource {
-		r.profile = e.profileMark(said) // settings decide what name an address is; a retry is the same request
+		r.profile = e.profileMark(said) // the email hash depends on settings, but the fingerprint must not
 	}
 	r.group.State.PrefetchNames(names)
 	who := e.recognise(coupon.ID{}, names)
@@ -181,15 +174,14 @@ func (e *Offers) customerBySource(p *catalog.Project, said *wire.Customer) Custo
 	return r
 }
 
-// inSlot is a hash that was drawn, moved to a slot.
+// inSlot moves a random hash to a slot.
 func inSlot(h coupon.Hash, slot uint16) coupon.Hash {
 	const below = math.MaxUint64 / coupon.Slots
 	return coupon.Hash{Hi: h.Hi&below | uint64(slot)*(below+1), Lo: h.Lo}
 }
 
-// createdWith moves a customer whose source was drawn to a slot of the code's shard,
-// so that the creation and the redemption are one command: a redemption that is
-// refused must not leave a profile behind which nobody knows of.
+// createdWith places an anonymous customer on the code's shard. Creation and redemption are then
+// one command, and a decline leaves no orphaned profile.
 func (r *CustomerRef) createdWith(e *Offers, code *core.ShardGroup) {
 	if !r.nameless || r.group == code {
 		return
@@ -198,8 +190,8 @@ func (r *CustomerRef) createdWith(e *Offers, code *core.ShardGroup) {
 	r.name, r.group = CustomerName{source: r.Source}, code
 }
 
-// SettleCustomer makes the customer known before the change that needs one: in
-// the same command where the code's shard owns the customer too, else first.
+// SettleCustomer creates or updates the customer for a change. A new customer on the code's shard
+// is created by the same command; anything else is written first.
 func (e *Offers) SettleCustomer(ctx context.Context, c *core.Call, r *CustomerRef, code *core.ShardGroup) error {
 	if r.Said == nil {
 		return nil
@@ -220,7 +212,7 @@ func (e *Offers) SettleCustomer(ctx context.Context, c *core.Call, r *CustomerRe
 	return nil
 }
 
-// Names are those by which the customer is known from this request on.
+// Names appends the identifiers that this request gives the customer.
 func (r *CustomerRef) Names(names []shard.Name, c *core.Call, e *Offers) []shard.Name {
 	if r.nameless {
 		return append(names, shard.Name{Hash: r.Source})
@@ -228,8 +220,8 @@ func (r *CustomerRef) Names(names []shard.Name, c *core.Call, e *Offers) []shard
 	return e.SaidNames(names, ProjectOf(c, e.core.Catalog.View()), r.Said)
 }
 
-// recordCustomer writes what a request says of its customer, without losing what
-// somebody else has said meanwhile.
+// recordCustomer merges the request's profile into the stored one without losing concurrent
+// updates.
 func (e *Offers) recordCustomer(ctx context.Context, c *core.Call, r *CustomerRef) (coupon.ID, error) {
 	c = core.WithoutMessage(c)
 	said := r.Said
@@ -240,15 +232,15 @@ func (e *Offers) recordCustomer(ctx context.Context, c *core.Call, r *CustomerRe
 	}
 	id, err := ch.run(ctx)
 	r.decrypted = ch.unchanged
-	if core.IsKey(err, wire.KeyNotFound) { // forgotten since it was found
+	if core.IsKey(err, wire.KeyNotFound) { // erased concurrently
 		err = core.MissingRef(c, "customer", said.ID, "customer.id")
 	}
 	return id, err
 }
 
-// NewCustomer encrypts what is said of a new customer under a key of its own. A profile and
-// further names must not be lost to another creation of the same customer; a source id alone
-// may. The first of names is r.source.
+// NewCustomer prepares a creation and encrypts the profile with a new key. Unless it has only a
+// source ID, it conflicts with a concurrent creation instead of being dropped. names[0] must be
+// r.Source.
 func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
 	create := r.spare
 	if create == nil {
@@ -272,7 +264,7 @@ func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
 	return nil
 }
 
-// encryptedProfile does it for a profile that a caller sent.
+// encryptedProfile is encryptProfile with a size check.
 func encryptedProfile(c *core.Call, buf []byte, key *[shard.DataKeyBytes]byte, said *wire.Customer, former formerKeys) ([]byte, error) {
 	encrypted, err := encryptProfile(buf, key, said, former)
 	if err != nil {
@@ -281,7 +273,7 @@ func encryptedProfile(c *core.Call, buf []byte, key *[shard.DataKeyBytes]byte, s
 	return encrypted, core.CheckBytes(c, wire.KeyInvalidCustomer, "customer", len(encrypted), encryptedBytesMax)
 }
 
-// merge writes the profile fields that said has over those of now.
+// merge copies the non-empty fields of the second profile to the first.
 func merge(now, said *wire.Customer) {
 	for _, f := range [...][2]*string{
 		{&now.Name, &said.Name}, {&now.Description, &said.Description}, {&now.Email, &said.Email},
@@ -301,8 +293,8 @@ func (e *Offers) CustomerID(id coupon.ID) string {
 	return e.core.Secret.FormatID(coupon.PrefixCustomer, id)
 }
 
-// FindCustomer finds a customer by id or source id. An id stays what it is in v, also when
-// its customer was merged into another since: lists know what was done under it.
+// FindCustomer looks up a customer by ID or source ID. A requested ID is preserved in v even after
+// a merge, because lists are indexed by it.
 func (e *Offers) FindCustomer(p *catalog.Project, ref string, v *shard.CustomerView) bool {
 	name := e.CustomerName(p, ref)
 	state := e.core.ShardOf(name.Slot()).State

@@ -16,21 +16,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What requests say of a customer beside the profile is in metadata: of orders, their lines, redemptions and custom events. A
-// record keeps numbers, true and false, and fixed values of a schema as they are, since a return still needs {"sale": true}.
-// Other texts are encrypted with the customer's key, like the profile, so that erasing the customer ends them wherever the
-// record is: in the log, in snapshots, in the history and in backups.
+// The metadata of orders, lines, redemptions and custom events may contain personal data. Numbers,
+// booleans and a schema's fixed values stay in plaintext, since a return still needs {"sale":
+// true}. Other strings are encrypted with the customer's key, so erasure covers the log, snapshots,
+// history and backups (ADR 0018).
 //
-//	shard.TagTexts   12 bytes of nonce, then the ciphertext of the metadata as they came, as fields of details. Of the lines
-//	                 of an order it is a JSON list with the metadata of each
+// shard.TagTexts holds a 12-byte nonce, then the ciphertext of the original metadata encoded as
+// detail fields. For order lines, the field is a JSON array of each line's metadata.
 //
-// docs/adr/0018-texts-of-customers.md says why. Records of before have such texts in the open; readers do not see them either
-// once the customer is erased.
+// Older records hold these strings in plaintext. They are redacted on read once the customer is
+// erased.
 
 const (
-	// textsSince is the active version of the log in which every node can read encrypted texts.
+	// textsSince is the first log version that supports encrypted metadata.
 	textsSince = 3
-	// textsBytesMax leaves room in the details of an order for what its codes did.
+	// textsBytesMax leaves space in an order's details for the results of its codes.
 	textsBytesMax = coupon.KeptBytesMax + coupon.KeptBytesMax/2
 )
 
@@ -38,7 +38,8 @@ var errTexts = errors.New("failed to decrypt metadata")
 
 func (e *Offers) encryptsTexts() bool { return e.core.CatLog.Status().ActiveVersion >= textsSince }
 
-// beginTexts lets a server that is alone encrypt texts after an upgrade. A cluster begins when it is finalized.
+// beginTexts activates encryption on a single node after an upgrade. A cluster activates it when
+// finalized.
 func (e *Offers) beginTexts(ctx context.Context) {
 	if e.encryptsTexts() || e.node.WaitsForOperator() {
 		return
@@ -48,7 +49,7 @@ func (e *Offers) beginTexts(ctx context.Context) {
 	}
 }
 
-// texts knows what of the metadata of a record stays.
+// texts encrypts, decrypts and redacts the metadata strings of a record.
 type texts struct {
 	e       *Offers
 	v       catalog.View
@@ -56,14 +57,13 @@ type texts struct {
 	kind    shard.Kind
 }
 
-// isMetadata reports the fields of a record that have metadata.
 func isMetadata(tag shard.Tag) bool {
 	return tag == shard.TagMetadata || tag == shard.TagOrderMetadata || tag == shard.TagItems
 }
 
 func (t *texts) schema(object string) *promo.Schema { return t.e.schemaOf(t.v, t.project, object) }
 
-// without is what stays of a field.
+// without returns a field without its free-form strings.
 func (t *texts) without(tag shard.Tag, said []byte) []byte {
 	switch {
 	case tag == shard.TagOrderMetadata:
@@ -80,7 +80,7 @@ func (t *texts) without(tag shard.Tag, said []byte) []byte {
 	})
 }
 
-// changeItems returns nil for lines that cannot be read: the order has none then.
+// changeItems edits encoded order lines. It returns nil if they cannot be decoded.
 func changeItems(said []byte, change func(int, *wire.OrderItem)) []byte {
 	items, err := wire.DecodeItems(said)
 	if err != nil {
@@ -92,12 +92,12 @@ func changeItems(said []byte, change func(int, *wire.OrderItem)) []byte {
 	return wire.AppendItems(nil, items)
 }
 
-// HasText reports whether metadata, as a request's decoder leaves them, may have a text.
+// HasText reports whether compacted metadata may contain a string.
 func HasText(metadata wire.Raw) bool {
 	return bytes.Contains(metadata, []byte(`:"`)) || bytes.ContainsRune(metadata, '[')
 }
 
-// mayHaveText is HasText for a field of a record. Most have none, and cost a redemption nothing more.
+// mayHaveText is HasText for a record field. It keeps the common case cheap.
 func mayHaveText(tag shard.Tag, v []byte, isPacked bool) bool {
 	switch tag {
 	case shard.TagTexts:
@@ -121,20 +121,19 @@ func orderHasText(o *wire.Order) bool {
 	return has
 }
 
-// EncryptTexts encrypts the texts in the details of a record of a customer's that is to be proposed. What would exceed most
-// stays in the open.
+// EncryptTexts encrypts the metadata strings in details with a customer's key. If the result would
+// exceed the size limit, they stay in plaintext.
 func (e *Offers) EncryptTexts(kind shard.Kind, project uint32, customer coupon.ID, details []byte, most int) []byte {
 	if customer == (coupon.ID{}) {
 		return details
 	}
 	owner, isThere := e.ownerOf(project, customer)
 	if !isThere {
-		return details // the command is refused
+		return details // the shard rejects the command
 	}
 	return (&texts{e, e.core.Catalog.View(), project, kind}).encrypt(details, &owner.DataKey, most)
 }
 
-// EncryptTexts does it for a redemption.
 func (ev *Evaluation) encryptTexts(q *shard.Order) {
 	if !ev.hasTexts() {
 		return
@@ -147,7 +146,7 @@ func (ev *Evaluation) encryptTexts(q *shard.Order) {
 		*details = ev.E.EncryptTexts(shard.KindRedeem, q.Project, q.Customer, *details, textsBytesMax)
 		return
 	}
-	q.NewCustomer.Fresh = true // who was created meanwhile has another key
+	q.NewCustomer.Fresh = true // a concurrent creation has a different key
 	t := texts{ev.E, ev.View, q.Project, shard.KindRedeem}
 	*details = t.encrypt(*details, &q.NewCustomer.DataKey, textsBytesMax)
 }
@@ -158,7 +157,7 @@ func (t *texts) encrypt(details []byte, key *[shard.DataKeyBytes]byte, most int)
 	if !t.e.encryptsTexts() {
 		return details
 	}
-	var as []byte // they came
+	var as []byte
 	kept := shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, said []byte) []byte {
 		left := t.without(tag, said)
 		if len(left) == len(said) {
@@ -191,10 +190,10 @@ func metadataOfItems(said []byte) []byte {
 		}
 		all = append(all, one)
 	})
-	return slices.Concat([]byte("["), bytes.Join(all, []byte(",")), []byte("]")) // json.Marshal would write < in another way
+	return slices.Concat([]byte("["), bytes.Join(all, []byte(",")), []byte("]")) // json.Marshal would escape <
 }
 
-// decrypt puts the texts back into details. Those of who was merged into the owner since have a key of then.
+// decrypt restores the strings in details, falling back to the keys of merged customers.
 func (t *texts) decrypt(details, encrypted []byte, owner *shard.CustomerView) ([]byte, error) {
 	as, err := decryptTexts(encrypted, &owner.DataKey)
 	if err != nil {
@@ -241,14 +240,13 @@ func decryptTexts(encrypted []byte, key *[shard.DataKeyBytes]byte) ([]byte, erro
 	return as, nil
 }
 
-// ownerOf is who a record's customer is by now. False when the customer was erased.
+// ownerOf returns a record's customer, following merges, or false if they were erased.
 func (e *Offers) ownerOf(project uint32, id coupon.ID) (v shard.CustomerView, isThere bool) {
 	isThere = e.core.ShardOf(id.Slot).State.Customer(project, id, &v)
 	return v, isThere
 }
 
-// showTexts brings a record that was read to what may be shown: with all that was said of a customer who is there, and
-// without texts of one who was erased.
+// showTexts decrypts a record's metadata strings, or removes them if the customer was erased.
 func (e *Offers) showTexts(rec *shard.Record) {
 	if rec.Customer == (coupon.ID{}) || !shard.AnyField(rec.Details, mayHaveText) {
 		return

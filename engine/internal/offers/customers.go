@@ -11,15 +11,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Customers lists customers. A page by the SDK's starting_after is extended to
-// the end of its last millisecond, or those of one instant would be lost.
+// Customers lists customers. A page requested with starting_after extends to the end of its last
+// millisecond, so that no customer is skipped.
 func (e *Offers) Customers(ctx context.Context, c core.Call, q CustomerQuery) (*wire.List[wire.CustomerAnswer], error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
 	q.Page = q.Page.Match("name", q.Name).Match("address.city", q.City)
-	if e.core.HadSeveralLogs() { // there an address led to guests only
+	if e.core.HadSeveralLogs() { // with several shards, only guests were indexed by email
 		q.Page, q.Email = q.Page.Match("email", q.Email), ""
 	}
 	w, err := e.ReadFilters(&c, p, CustomerShape(), q.Filters)
@@ -54,7 +54,7 @@ func (e *Offers) Customers(ctx context.Context, c core.Call, q CustomerQuery) (*
 		if segment != nil && !e.isInSegment(v, p, segment, rec.ID) {
 			return nil, nil
 		}
-		return e.listedCustomer(&c, rec.ID) // the id of a creation is the customer's
+		return e.listedCustomer(&c, rec.ID) // a creation record's ID is the customer ID
 	})
 	if err == nil && segment != nil {
 		out.TotalIsEstimate = true
@@ -62,8 +62,7 @@ func (e *Offers) Customers(ctx context.Context, c core.Call, q CustomerQuery) (*
 	return out, err
 }
 
-// listedCustomer reads a customer for a list; nil is one who was forgotten between the view
-// and now.
+// listedCustomer renders a list entry, or nil if the customer has just been erased.
 func (e *Offers) listedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
 	a, uncounted, err := e.readCustomer(c, id)
 	switch {
@@ -77,8 +76,6 @@ func (e *Offers) listedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerAnswe
 	return a, nil
 }
 
-// oneCustomer is the list of the customer whom an id, a source id or an e-mail address leads
-// to.
 func (e *Offers) oneCustomer(c *core.Call, p *catalog.Project, ref, email string, w *wanted) (*wire.List[wire.CustomerAnswer], error) {
 	out := EmptyList[wire.CustomerAnswer](wire.ListCustomers)
 	id := coupon.ID{}

@@ -7,11 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A start or an end without a time means the whole of that day in the campaign's time zone, or else
-// the project's. In projects that were made before this was so, both are the first instant of the
-// day in UTC.
+// A start or expiration date without a time covers the whole day in the campaign's or project's
+// time zone. In projects without WholeDays, both mean midnight UTC.
 
-// settleDays replaces whole days by their instants.
+// settleDays converts dates to instants.
 func settleDays(p *catalog.Project, zone *time.Location, start, end *wire.Time) {
 	whole := p.WholeDays
 	if !whole {
@@ -20,7 +19,7 @@ func settleDays(p *catalog.Project, zone *time.Location, start, end *wire.Time) 
 	*start, *end = start.In(zone, false), end.In(zone, whole)
 }
 
-// SettleDaysOf is settleDays for a code of a campaign; nil for one that stands alone.
+// SettleDaysOf is settleDays for a campaign's code. campaign is nil for a standalone code.
 func (e *Offers) SettleDaysOf(p *catalog.Project, campaign *catalog.Campaign, start, end *wire.Time) {
 	if !start.IsDay() && !end.IsDay() {
 		return

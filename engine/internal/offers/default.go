@@ -9,8 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Default is the embedding program's own call on the project default, with all
-// rights.
+// Default returns an admin call on the default project, for the embedding program.
 func (e *Offers) Default() core.Call {
 	p, _ := e.core.Catalog.View().ProjectByRef(DefaultProject)
 	return core.Call{Caller: core.Caller{Project: p.Ordinal, Role: core.RoleAdmin}}
@@ -25,7 +24,7 @@ func (e *Offers) MayAdminister(ctx context.Context, c *core.Call) error {
 
 const DefaultProject = "default"
 
-// NewProject fills in how a project redeems that is made now: as far as every node knows it.
+// NewProject sets a new project's redemption settings to the latest that every node supports.
 func (e *Offers) NewProject(ctx context.Context, p *catalog.CreateProject) error {
 	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrderSource
 	p.Defaults = DefaultsKept(p.Defaults)

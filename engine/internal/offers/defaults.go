@@ -8,37 +8,38 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Defaults are what holds in a project where nobody says anything else. All that differs between those of Scrip and
-// those of Voucherify is here; docs/reference/voucherify.md has a row for each field.
+// Defaults holds every default that differs between Scrip and Voucherify. See
+// docs/reference/voucherify.md.
 type Defaults struct {
-	// applicable is how many codes of one request count, perCategory how many of one category.
+	// applicable and perCategory limit the codes applied per request and per category.
 	applicable, perCategory int64
-	// NoEffect is the rule for a code that takes nothing off. A project keeps it among its stacking rules.
+	// NoEffect is the stacking rule for a code that deducts nothing.
 	NoEffect string
-	// unlimited: a campaign or a discount code that is made without a number of uses has no limit; else one use.
+	// unlimited makes campaigns and discount codes unlimited by default instead of single-use.
 	unlimited bool
-	// open: anybody may redeem a code that has a holder, unless the code or its campaign says holder_only.
+	// open lets any customer redeem an owned code unless holder_only is set.
 	open bool
-	// offersStandalone: qualifications list the discount codes that have neither a campaign nor a holder.
+	// offersStandalone includes discount codes without a campaign or owner in qualifications.
 	offersStandalone bool
-	// shortCodes: a campaign that says nothing of its codes has those of theirCodes, unless they are gift cards.
+	// shortCodes makes theirCodes the default format, except for gift cards.
 	shortCodes bool
-	// sharesSchema: the metadata of a campaign with codes meet the schema of vouchers, unless it says otherwise.
+	// sharesSchema validates campaign metadata against the voucher schema by default.
 	sharesSchema bool
-	// TheirShapes: answers have the form of Voucherify's description where releases of Scrip have promised another one.
+	// TheirShapes makes responses follow Voucherify's OpenAPI spec where Scrip's released format
+	// differs.
 	TheirShapes bool
 }
 
-// DefaultsOf are those of a project.
+// DefaultsOf returns a project's defaults.
 func DefaultsOf(p *catalog.Project) Defaults {
-	if p.Defaults == wire.DefaultsVoucherify { // the numbers are those of StackingRules in its published description
+	if p.Defaults == wire.DefaultsVoucherify { // values from StackingRules in its OpenAPI spec
 		return Defaults{applicable: 5, perCategory: 1, NoEffect: wire.NoEffectRedeem, unlimited: true, open: true, offersStandalone: true,
 			shortCodes: true, sharesSchema: true, TheirShapes: true}
 	}
 	return Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}
 }
 
-// DefaultsShown is the API's word for whose they are.
+// DefaultsShown returns the API name of a project's defaults.
 func DefaultsShown(p *catalog.Project) string { return cmp.Or(p.Defaults, wire.DefaultsScrip) }
 
 // WhoseDefaults is DefaultsShown for the caller's project.
@@ -49,7 +50,8 @@ func (e *Offers) WhoseDefaults(c core.Call) string {
 	return wire.DefaultsScrip
 }
 
-// DefaultsKept is the catalog's word. It has none for those of Scrip, so that older nodes can read such a project.
+// DefaultsKept returns the stored name. Scrip's is empty, so that older nodes can decode the
+// project.
 func DefaultsKept(said string) string {
 	if said == wire.DefaultsScrip {
 		return ""
@@ -57,19 +59,20 @@ func DefaultsKept(said string) string {
 	return said
 }
 
-// liftsLimit reports that what a request makes has no limit of uses, since the request names none. The rows of a list
-// do not ask here: the report of an import promises what each of them is worth.
+// liftsLimit reports whether an omitted limit means unlimited. Imports do not use it, because their
+// report states the value of each row.
 func (d Defaults) liftsLimit(said *wire.RedemptionLimit) bool {
 	_, set := limitOf(said)
 	return d.unlimited && !set
 }
 
-// theirCodes are those of a new project of Voucherify. Tills and forms that were made for them take no longer ones.
+// theirCodes returns Voucherify's default code format. Registers and forms built for it accept no
+// longer codes.
 func theirCodes() *wire.CodeConfig {
 	return &wire.CodeConfig{Length: wire.Some[int64](8), Charset: "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"}
 }
 
-// withCodes is a request for a campaign with what its codes look like. A guessed gift card is money, so those stay long.
+// withCodes applies the default code format. Gift cards keep long codes to resist guessing.
 func (d Defaults) withCodes(req *wire.CampaignCreate) *wire.CampaignCreate {
 	if w := req.Voucher; !d.shortCodes || w == nil || w.CodeConfig != nil || w.Type == wire.VoucherGift || req.CampaignType == wire.CampaignPromotion {
 		return req
@@ -79,12 +82,12 @@ func (d Defaults) withCodes(req *wire.CampaignCreate) *wire.CampaignCreate {
 	return &own
 }
 
-// usesVoucherSchema reports that the metadata of a new campaign meet the schema of vouchers. Releases have ignored the field.
+// usesVoucherSchema reports whether a new campaign's metadata uses the voucher schema. With Scrip's
+// defaults the field is ignored, as in earlier releases.
 func (d Defaults) usesVoucherSchema(req *wire.CampaignCreate) bool {
 	return d.sharesSchema && req.CampaignType != wire.CampaignPromotion && req.UseVoucherMetadataSchema.Or(true)
 }
 
-// schemaOfCampaign names the schema that the metadata of a campaign meet.
 func schemaOfCampaign(ofVouchers bool) string {
 	if ofVouchers {
 		return schemaVoucher
@@ -92,7 +95,7 @@ func schemaOfCampaign(ofVouchers bool) string {
 	return schemaCampaign
 }
 
-// withoutUnsaid leaves out of a campaign's discount the effect that nobody has named.
+// withoutUnsaid clears a discount effect that the campaign never specified.
 func withoutUnsaid(c *catalog.Campaign, d *wire.Discount) {
 	if c != nil && c.Voucher.EffectUnsaid && d != nil && d.Effect == wire.EffectApplyToOrder {
 		d.Effect = ""

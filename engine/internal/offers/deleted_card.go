@@ -10,9 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/staff"
 )
 
-// A deleted gift card stays in what was owed on the days before. People who read that can trace it. For keys it is gone.
+// A deleted gift card remains in past liability reports, so team members who can read those can
+// still look it up. API keys cannot.
 
-// findTraced is FindCode for lists of what has happened to a code.
+// findTraced is FindCode for a code's history lists.
 func (e *Offers) findTraced(ctx context.Context, c *core.Call, ref string) (codeRef, *shard.Look, error) {
 	if r, l := e.deletedCard(c, ref); l != nil {
 		return r, l, core.StillAllowed(c, e.core.Catalog.View())
@@ -20,7 +21,8 @@ func (e *Offers) findTraced(ctx context.Context, c *core.Call, ref string) (code
 	return e.FindCode(ctx, c, ref)
 }
 
-// deletedCard looks for one by its id: its text may be another card's by now. The look is nil if there is none that the caller traces.
+// deletedCard looks up a deleted card by ID, since its code may have been reused. The result is nil
+// unless the caller may read it.
 func (e *Offers) deletedCard(c *core.Call, id string) (codeRef, *shard.Look) {
 	if !strings.HasPrefix(id, coupon.PrefixVoucher) {
 		return codeRef{}, nil
@@ -32,11 +34,10 @@ func (e *Offers) deletedCard(c *core.Call, id string) (codeRef, *shard.Look) {
 	return r, l
 }
 
-// tracesDeleted reports a deleted gift card that the caller may still read about.
 func (e *Offers) tracesDeleted(c *core.Call, v *shard.CodeView) bool {
 	if c.Caller.Staff == 0 || !c.Caller.May(staff.Liability, staff.Read) {
 		return false
 	}
-	known := v.CampaignCreatedIndex <= e.core.Catalog.View().Index() // a campaign that is still on its way looks like a deleted one
+	known := v.CampaignCreatedIndex <= e.core.Catalog.View().Index() // a campaign not yet replicated looks deleted
 	return v.Found && v.Project == c.Caller.Project && v.IsGift && !v.InPoints() && known && e.Gone(v)
 }

@@ -10,15 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The details of a record keep what a later GET shows of the request: the order's
-// names, status, lines and metadata, the redemption's metadata, tracking id.
+// A record's details store the request fields that a later GET returns: the order's IDs, status and
+// lines, metadata and the tracking ID.
 
-// orderCreated is the status of an order that does not say one.
 const orderCreated = wire.OrderCreated
 
-// checkKept refuses a request of which more would have to be kept than a record holds.
-// Validations ask it too: what is valid for its size can be redeemed. What codes do to the
-// lines is bounded by their number, and the record has room for it.
+// checkKept rejects a request that is too large to store. Validations run it too, so that a valid
+// request can be redeemed. Records reserve extra space for per-line discounts.
 func (in *input) checkKept() error {
 	n := len(in.req.TrackingID) + len(in.req.Metadata) + in.orderBytes
 	if n > coupon.KeptBytesMax {
@@ -28,7 +26,7 @@ func (in *input) checkKept() error {
 	return nil
 }
 
-// readOrder writes the request's order as the fingerprint reads it.
+// readOrder encodes the request's order for the fingerprint.
 func (ld *loader) readOrder() {
 	if ld.req.Order != nil {
 		ld.buf.order = ld.req.Order.AppendJSON(ld.buf.order[:0])
@@ -36,7 +34,7 @@ func (ld *loader) readOrder() {
 	}
 }
 
-// detailsOf builds the details for an evaluated request, in ascending order of tags.
+// detailsOf encodes the details of an evaluated request in ascending tag order.
 func (ev *Evaluation) detailsOf(result *promo.Result) []byte {
 	o, req := ev.order, ev.req
 	t := ev.buf.details[:0]
@@ -68,8 +66,8 @@ func (ev *Evaluation) detailsOf(result *promo.Result) []byte {
 	return t
 }
 
-// withDiscount adds to the details of one code alone what it gave, where the order has lines:
-// of several codes the steps say it, and a return of goods may compute it again (RECOMPUTE).
+// withDiscount stores a single code's discount if the order has lines, so that a return can
+// recompute it. Stacked codes store it in their steps.
 func (ev *Evaluation) withDiscount(details []byte, p *part, result *promo.Result) []byte {
 	v, d := &p.Look.View, p.Look.View.Discount
 	switch {
@@ -81,7 +79,7 @@ func (ev *Evaluation) withDiscount(details []byte, p *part, result *promo.Result
 	if v.IsGift && !p.pays() || len(result.Lines) == 0 {
 		return details
 	}
-	// The step's own discount has what the catalog, the project and rules said of the lines, and the currency.
+	// The step's discount includes the resolved scopes, roles and currency.
 	if own := ev.lastStep().Discount; len(ev.lines) > 0 || p.converted || p.pays() || len(own.Scopes)+len(own.Roles) > 0 {
 		d = promo.AppendDiscount(nil, own)
 	}
@@ -89,9 +87,8 @@ func (ev *Evaluation) withDiscount(details []byte, p *part, result *promo.Result
 	return ev.buf.details
 }
 
-// keptItems are the lines as they are kept: the request's, and what the evaluation
-// made of them. A caller may send the lines of an earlier answer: what those said
-// of discounts is not kept.
+// keptItems returns the request's lines with the evaluated discounts. Discounts echoed from an
+// earlier response are dropped.
 func keptItems(said []wire.OrderItem, r *promo.Result) []wire.OrderItem {
 	if !r.HasOrder || r.ItemsAppliedDiscountAmount == 0 && len(r.Added) == 0 && !discountsSaid(said) {
 		return said
@@ -106,7 +103,6 @@ func keptItems(said []wire.OrderItem, r *promo.Result) []wire.OrderItem {
 	return items
 }
 
-// discountsSaid says whether a line of a request has fields that only answers need.
 func discountsSaid(items []wire.OrderItem) bool {
 	for i := range items {
 		it := &items[i]
@@ -117,8 +113,7 @@ func discountsSaid(items []wire.OrderItem) bool {
 	return false
 }
 
-// keepLine writes into a line what discountLines reads, and no more: most lines have no
-// discount of their own.
+// keepLine sets only the fields that discountLines reads, since most lines have no discount.
 func keepLine(it *wire.OrderItem, l *promo.Line) {
 	absent := wire.Opt[int64]{}
 	it.InitialQuantity, it.InitialAmount, it.DiscountQuantity, it.DiscountAmount, it.ReturnedQuantity = absent, absent, absent, absent, absent
@@ -134,7 +129,7 @@ func keepLine(it *wire.OrderItem, l *promo.Line) {
 
 func addedItem(a *promo.Item) wire.OrderItem {
 	it := wire.OrderItem{ProductID: a.ProductID, SKUID: a.SKUID, SourceID: a.SourceID}
-	if a.SKUID != "" { // clients look for the shop's id in either place
+	if a.SKUID != "" { // clients read the source ID from either field
 		it.SKU = wire.ItemProduct{ID: a.SKUID, SourceID: a.SourceID}
 	} else {
 		it.Product = wire.ItemProduct{ID: a.ProductID, SourceID: a.SourceID}
@@ -145,8 +140,7 @@ func addedItem(a *promo.Item) wire.OrderItem {
 	return it
 }
 
-// lineShares are the shares of the order's discount that fall on its lines, or
-// nil when there are none.
+// lineShares returns each line's share of the order discount, or nil if all are zero.
 func (ev *Evaluation) lineShares(result *promo.Result) []int64 {
 	shares := ev.buf.lines[:0]
 	some := false

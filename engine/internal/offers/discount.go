@@ -10,9 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// compileDiscount turns the discount of a request into what is stored. A discount that
-// means nothing is refused with key, and field stands in front of the path of its fault.
-// One that does not say how it is computed follows the project.
+// compileDiscount validates and encodes a discount. Errors use key, and field prefixes their path.
+// The evaluation version defaults to the project's.
 func (e *Offers) compileDiscount(c *core.Call, w *wire.Discount, field, key string) ([]byte, error) {
 	ofProject := EvaluationOf(ProjectOf(c, e.core.Catalog.View()))
 	if evaluation := w.Evaluation.Or(ofProject); !w.Evaluation.Set {
@@ -33,5 +32,5 @@ func (e *Offers) compileDiscount(c *core.Call, w *wire.Discount, field, key stri
 	return promo.AppendDiscount(nil, &d), nil
 }
 
-// EvaluationOf is by which rules new discounts of a project are computed.
+// EvaluationOf returns the evaluation version of a project's new discounts.
 func EvaluationOf(p *catalog.Project) int64 { return int64(cmp.Or(p.Evaluation, wire.EvaluationOfAll)) }

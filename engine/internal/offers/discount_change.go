@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// patchDiscount is what an update makes of a discount that is shown as now, as it is stored; nil:
-// it stays. What the update does not name stays, since it may be a cap or a condition, and null
-// clears it. Another type is another discount.
+// patchDiscount applies a partial update and returns the encoded discount, or nil if unchanged.
+// Omitted fields, such as caps, are preserved; null clears them. A new type replaces the whole
+// discount.
 func (e *Offers) patchDiscount(c *core.Call, now, said *wire.Discount, field, key string) ([]byte, error) {
 	if said == nil {
 		return nil, nil
@@ -54,15 +54,15 @@ func (e *Offers) patchDiscount(c *core.Call, now, said *wire.Discount, field, ke
 		return nil, core.AsWire(c, err)
 	}
 	if kept.Type == wire.DiscountPercent && !kept.AmountLimit.Set && !kept.AggregatedAmountLimit.Set && said.Currency == "" {
-		kept.Currency, kept.Amounts = "", change.Amounts // they were those of the limits
+		kept.Currency, kept.Amounts = "", change.Amounts // they applied only to the caps
 	}
 	return e.compileDiscount(c, &kept, field, key)
 }
 
-// keepGoods leaves out of a discount what does not go with what an update names.
+// keepGoods clears the fields that conflict with an update's products.
 func keepGoods(kept, said *wire.Discount) {
 	if len(said.ApplicableTo) > 0 && kept.Effect == wire.EffectApplyToOrder {
-		kept.Effect = "" // follows from the products, as in a new discount
+		kept.Effect = "" // derived from the products, as for a new discount
 	}
 	goods := wire.Discount{UnitType: said.UnitType, Product: said.Product, SKU: said.SKU, Units: said.Units}
 	if has(kept, &goods) {
@@ -74,7 +74,7 @@ func keepGoods(kept, said *wire.Discount) {
 	kept.UnitType, kept.Product, kept.SKU, kept.Units = "", wire.ItemProduct{}, wire.ItemProduct{}, nil
 }
 
-// unsaidMoney names an amount that a discount has and an update does not name.
+// unsaidMoney returns an amount field that the discount has and the update omits.
 func unsaidMoney(now, said *wire.Discount) string {
 	for _, m := range [...]struct {
 		name      string
@@ -90,7 +90,7 @@ func unsaidMoney(now, said *wire.Discount) string {
 	return ""
 }
 
-// overlay writes the fields that a change has over those of an object; null clears one.
+// overlay applies change to object as a JSON patch; null clears a field.
 func overlay[T any](object, change *T) error {
 	var now, said wire.Raw
 	a, err := json.Marshal(object)

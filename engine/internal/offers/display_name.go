@@ -16,16 +16,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The name of a campaign is the team's. Customers read another one, in their language.
+// A campaign's name is internal. Customers see a localized display name.
 
 const (
-	// displayCharsMax is a line on a phone, twice.
+	// displayCharsMax is about two lines on a phone.
 	displayCharsMax = 100
-	// displayLanguagesMax of such names fit into catalog.RawBytesMax, in any script.
+	// displayLanguagesMax names fit in catalog.RawBytesMax in any script.
 	displayLanguagesMax = 24
 )
 
-// compileDisplayNames checks the names for customers, and returns those by language as the catalog keeps them.
+// compileDisplayNames validates display names and encodes the translations.
 func compileDisplayNames(c *core.Call, name string, names wire.Raw) (json.RawMessage, error) {
 	const byTags = "must map language tags, such as de or pt-BR, to names"
 	var byLanguage map[string]string
@@ -58,7 +58,7 @@ func compileDisplayNames(c *core.Call, name string, names wire.Raw) (json.RawMes
 	return text, OrNil(c, err)
 }
 
-// patchDisplayNames puts into body what an update says of them. Those by language are replaced as a whole.
+// patchDisplayNames adds display name changes to body. Translations are replaced as a whole.
 func patchDisplayNames(c *core.Call, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {
 	names, err := compileDisplayNames(c, req.DisplayName.Value, req.DisplayNames.Value)
 	body.DisplayName = PatchOf(req.DisplayName)
@@ -66,7 +66,7 @@ func patchDisplayNames(c *core.Call, req *wire.CampaignUpdate, body *catalog.Upd
 	return err
 }
 
-// DisplayName is what the caller's reader calls a campaign; "" where it has no name for her.
+// DisplayName returns a campaign's display name in the caller's language, or "".
 func DisplayName(c *core.Call, m *catalog.Campaign) string {
 	return displayNameIn(c, m.DisplayName, m.DisplayNames)
 }
@@ -74,7 +74,7 @@ func DisplayName(c *core.Call, m *catalog.Campaign) string {
 func displayNameIn(c *core.Call, name string, byLanguage json.RawMessage) string {
 	names := promo.Message{Text: name}
 	if len(byLanguage) > 0 && json.Unmarshal(byLanguage, &names.In) != nil {
-		return name // the others are of a later version
+		return name // written by a newer version
 	}
 	return names.For(Languages(c))
 }

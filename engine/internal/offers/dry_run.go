@@ -9,12 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A dry run takes the steps of a redemption up to the log and no further: it never
-// proposes a command that could change anything. What the log would have written is
-// imagined, and answered from as if it were there.
+// A dry run evaluates a redemption without committing it, and renders its response from simulated
+// records.
 
-// dryRun answers a redemption that is not to happen. A key that was answered before
-// gives that answer: it is what would happen.
+// dryRun simulates a redemption. A known idempotency key is replayed, as it would be for a real
+// one.
 func (e *Offers) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	if !req.Dry {
 		return core.Field(c, wire.KeyInvalidPayload, "now", "is only allowed with dry: real redemptions use the current time")
@@ -35,7 +34,7 @@ func (e *Offers) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemReque
 	return r.imagine(r, out)
 }
 
-// imagine renders the records that the codes would leave.
+// imagine renders the records that op would write.
 func (co *checkout) imagine(op operation, out *wire.RedeemResponse) error {
 	cmd, err := op.Command()
 	if err != nil {
@@ -77,7 +76,7 @@ func (co *checkout) imagine(op operation, out *wire.RedeemResponse) error {
 	return err
 }
 
-// imagined is the record of one code's use, without an id.
+// imagined returns the record that redeeming p would write, without an ID.
 func imagined(whole *shard.Record, p *shard.Part, v *shard.CodeView) shard.Record {
 	rec := *whole
 	rec.Kind, rec.ID, rec.Ordinal, rec.Campaign = shard.KindRedeem, coupon.ID{Slot: p.Slot}, p.Ordinal, p.Campaign

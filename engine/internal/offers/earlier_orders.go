@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// SetEarlierOrders says what a customer ordered before the shop moved here. It is an order of the
-// journal that stands for many, and no list of orders has it. Saying it again replaces it.
+// SetEarlierOrders sets a customer's order totals from before the migration to Scrip, replacing
+// earlier values. They are stored as one aggregate order that no list shows.
 func (e *Offers) SetEarlierOrders(ctx context.Context, c core.Call, ref string, req *wire.EarlierOrders) (*wire.CustomerAnswer, error) {
 	v, err := e.CurrentCustomer(ctx, &c, ref, core.RoleUser)
 	if err != nil {

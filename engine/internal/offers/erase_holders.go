@@ -15,28 +15,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Only its holder redeems a card. The money on it is owed all the same when she was erased, so her gift cards become those of
-// whoever has them. The leader looks at everybody who was erased. How far it has come is noted now and then, so that the next
-// one looks again at the last ones only.
+// The balance of an erased customer's gift card is still owed, so the leader removes its owner
+// restriction. Progress is checkpointed, so a new leader rescans only recent erasures.
 
 const (
-	// holdersEvery is how often the leader looks who was erased.
 	holdersEvery = 200 * time.Millisecond
-	// holdersNotedEvery is how often it notes how far it has come. Who was erased since then is looked at again by the next
-	// leader: a card that somebody gave her at that moment may have come later.
+	// holdersNotedEvery is both the interval and the lag of the checkpoint. The lag lets a new
+	// leader catch a card assigned concurrently with an erasure.
 	holdersNotedEvery = time.Minute
-	// holdersKey is the name of the document, which is of the kind of another worker's note, and in the first project.
+	// holdersKey names the checkpoint, an earnings document in the first project.
 	holdersKey = "erased_holders"
 )
 
-// holdersMark says how many of the customers who were erased need not be looked at again, by shard.
+// holdersMark counts the processed erasures of each shard.
 type holdersMark struct {
-	// Cluster is where that was. A restored one may lack what was done for them.
+	// Cluster invalidates the checkpoint after a restore, which may have lost that work.
 	Cluster string   `json:"cluster"`
 	Done    []uint32 `json:"done"`
 }
 
-// HoldersDone returns the mark, and the document that has it; nil for none.
+// HoldersDone returns the checkpoint and its document, which may be nil.
 func (e *Offers) HoldersDone() (done []uint32, in *catalog.Document) {
 	v := e.core.Catalog.View()
 	if projects := v.Projects(); len(projects) > 0 {
@@ -49,7 +47,7 @@ func (e *Offers) HoldersDone() (done []uint32, in *catalog.Document) {
 	return make([]uint32, len(e.core.Shards)), in
 }
 
-// noteHolders notes how far it has come with those who were erased a while ago.
+// noteHolders advances the checkpoint over erasures that are old enough.
 func (e *Offers) noteHolders(ctx context.Context, done []uint32) error {
 	noted, in := e.HoldersDone()
 	next, before := slices.Clone(noted), e.core.Clock.UnixMilli()-holdersNotedEvery.Milliseconds()
@@ -79,7 +77,6 @@ func (e *Offers) noteHolders(ctx context.Context, done []uint32) error {
 	return err
 }
 
-// runHolders runs until ctx ends.
 func (e *Offers) runHolders(ctx context.Context) {
 	t := time.NewTicker(holdersEvery)
 	defer t.Stop()
@@ -104,13 +101,14 @@ func (e *Offers) runHolders(ctx context.Context) {
 		if now := e.core.Clock.UnixMilli(); now-noted >= holdersNotedEvery.Milliseconds() {
 			noted = now
 			if err := e.noteHolders(ctx, done); err != nil {
-				e.core.Log.Debug("failed to store erasure progress", "error", err) // the next time notes it
+				// retried at the next interval
+				e.core.Log.Debug("failed to store erasure progress", "error", err)
 			}
 		}
 	}
 }
 
-// freeCards does it for the customers of a shard who were erased since the first done.
+// freeCards processes a shard's erasures from *done on.
 func (e *Offers) freeCards(ctx context.Context, g *core.ShardGroup, done *uint32) error {
 	if *done >= g.State.ForgottenCount() {
 		return nil

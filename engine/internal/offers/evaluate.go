@@ -30,12 +30,12 @@ func evaluate(in *input) *Evaluation {
 	return ev
 }
 
-// pass goes through all codes once. Where one is refused and may be left out, or takes nothing
-// off, it returns false: those that were evaluated with it are to be evaluated again without it.
+// pass evaluates each code once. It returns false after omitting a declined or ineffective code;
+// the others must then be evaluated again.
 //
-// What takes nothing off is left out whether it is used up or not, since the log does not hear of it and
-// so cannot refuse it. To find it, codes behind a refusal are tried as well. In the last pass, which
-// stops there, they are not: nobody can say yet whether they would be applied.
+// A code without effect is omitted even if it is exhausted, because it never reaches the log. To
+// find such codes, a pass continues after a decline. Only the final pass skips the remaining codes,
+// whose result is undetermined.
 func (ev *Evaluation) pass(stops bool) (done bool) {
 	ev.countGiven()
 	ev.price()
@@ -72,18 +72,17 @@ func (ev *Evaluation) pass(stops bool) (done bool) {
 		case ev.partial:
 			return false
 		case p.check.Outcome != coupon.LockedBySession:
-			failed = stops // of codes behind a locked one it is told when they can never pass
+			failed = stops // continue after a locked code, to find permanent declines
 		}
 	}
 	return true
 }
 
-// isLeftOut reports a code that the others are evaluated without.
 func (ev *Evaluation) isLeftOut(p *part) bool {
 	return p.check.Refuses && (ev.partial || p.check.Outcome == coupon.NoEffect)
 }
 
-// apply asks what the code does to the order, and whether the shard would let it.
+// apply computes the code's effect on the order and runs the shard's checks.
 func (ev *Evaluation) apply(p *part) {
 	v, f := &p.Look.View, &p.facts
 	p.use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: p.takes}
@@ -111,7 +110,7 @@ func (ev *Evaluation) apply(p *part) {
 		if ev.assume.AnyOrder && aboutOrder(f.Evaluated) {
 			f.Evaluated = coupon.OK
 		} else if f.Evaluated == coupon.OK && p.use.Applied == 0 && p.use.GiftMax == 0 && ev.isIdle(p) {
-			f.Evaluated, p.use.GiftAsked = coupon.NoEffect, 0 // whatever the card has, it is not needed
+			f.Evaluated, p.use.GiftAsked = coupon.NoEffect, 0 // the card is not needed
 			idle = true
 		}
 		ev.checkEligibility(p)
@@ -135,7 +134,8 @@ func (ev *Evaluation) apply(p *part) {
 	}
 	p.check, p.take = shard.ExaminePart(v, f, &p.use, p.found, nil)
 	if idle && len(ev.Parts) > 1 {
-		// Left out, whatever else would refuse it: the log does not hear of it, and could not say whether that has changed.
+		// This overrides other declines: an omitted code never reaches the log, so the shard cannot
+		// recheck them.
 		p.check = shard.Check{Outcome: coupon.NoEffect, Refuses: true}
 	}
 	for i := range p.takes {
@@ -162,25 +162,24 @@ func (ev *Evaluation) checkEligibility(p *part) {
 	}
 }
 
-// isIdle reports a code that took nothing off an order with an amount, where the project does not
-// want it to be used up for that. A free item has an effect whatever it costs.
+// isIdle reports whether the project omits a code that deducted nothing from a priced order. A free
+// item has an effect at any price.
 func (ev *Evaluation) isIdle(p *part) bool {
 	if ev.rules.NoEffectRule != wire.NoEffectSkip || ev.assume.AnyOrder || !ev.cart.has || ev.priced != coupon.OK || p.Look.View.InPoints() {
 		return false
 	}
 	if ev.req.Sold && !p.Look.View.IsGift {
-		return false // the shop says that it was used
+		return false // an offline sale has already used it
 	}
 	d, ok := ev.discountOf(p)
 	return !ok || d.Kind != promo.Unit || ev.lacksShipping(p, ev.lastStep()) && !ev.quote
 }
 
-// aboutOrder reports a refusal that another order would not get.
 func aboutOrder(o coupon.Outcome) bool {
 	return o == coupon.MissingOrder || o == coupon.MissingAmount || o == coupon.OrderRules || o == coupon.CurrencyMismatch
 }
 
-// ask notes what a code asks of a limit, for those behind it.
+// ask records a code's usage of a limit for the codes that follow.
 func (ev *Evaluation) ask(meter coupon.Hash, cost int64) {
 	if ev.asked == nil {
 		ev.asked = map[coupon.Hash]int64{}
@@ -188,11 +187,10 @@ func (ev *Evaluation) ask(meter coupon.Hash, cost int64) {
 	ev.asked[meter] += cost
 }
 
-// discount takes off what the code gives.
 func (ev *Evaluation) discount(p *part) coupon.Outcome {
 	d, ok := ev.discountOf(p)
 	switch {
-	case !ok: // it gives nothing that we could name: refuse rather than use it up
+	case !ok: // unknown discount: decline instead of consuming the code
 		return coupon.ResourceNotFound
 	case ev.priced != coupon.OK:
 		return ev.priced
@@ -212,8 +210,8 @@ func (ev *Evaluation) discount(p *part) coupon.Outcome {
 	return refusal
 }
 
-// inItsCurrency is the discount as it is for the currency of the order. False: it has no amount in
-// that, or a budget counts it, which is in the project's.
+// inItsCurrency returns the discount in the order's currency. It returns false if there is no such
+// amount, or if a budget in the project's currency would have to count it.
 func (ev *Evaluation) inItsCurrency(p *part, d *promo.Discount) (*promo.Discount, bool) {
 	one, ok := d.In(ev.cart.currency, ev.cart.home)
 	if !ok || ev.cart.currency == unknownCurrency {
@@ -228,8 +226,7 @@ func (ev *Evaluation) inItsCurrency(p *part, d *promo.Discount) (*promo.Discount
 	return one, true
 }
 
-// payCredits pays with a gift card, from what sessions leave of its balance. Whether that
-// is enough is the shard's to say.
+// payCredits pays from a gift card's unreserved balance. The shard decides whether that suffices.
 func (ev *Evaluation) payCredits(p *part) coupon.Outcome {
 	v, f := &p.Look.View, &p.facts
 	if said := p.asked.Gift.Currency; said != "" && said != coupon.Currency(v.Currency).String() || ev.exceedsCurrency(p) {
@@ -245,7 +242,8 @@ func (ev *Evaluation) payCredits(p *part) coupon.Outcome {
 	}
 	asked := g.Credits
 	if coupon.CheckAmount(asked) == nil {
-		g.Credits = min(asked, ev.stack.GiftMaximum(g)) // the rest need not be free, see shard.Facts.Needs
+		// the excess need not be available; see shard.Facts.Needs
+		g.Credits = min(asked, ev.stack.GiftMaximum(g))
 	}
 	if ev.cart.has {
 		f.Currency = ev.cart.currency.Numeric()
@@ -274,9 +272,9 @@ func (ev *Evaluation) payCredits(p *part) coupon.Outcome {
 	return coupon.OK
 }
 
-// promised has a card that the session has reserved pay what it was reserved for and no
-// more: what else the order costs, the customer has been asked to pay otherwise by now. It
-// returns the most that the card may pay. A change of an order has difference_due for that.
+// promised caps a card's payment at the amount that the session reserved, and returns the cap. The
+// customer has already been charged the rest by other means. Order changes use difference_due
+// instead.
 func (ev *Evaluation) promised(p *part, g *promo.Gift) int64 {
 	v := &p.Look.View
 	if ev.quote || ev.replaces != nil || g.HasCredits || v.OwnReservedBalance == 0 {
@@ -291,9 +289,9 @@ func (ev *Evaluation) lastStep() *promo.Step {
 	return &steps[len(steps)-1]
 }
 
-// refused returns what refuses the request as a whole, and of which code; nil when nothing
-// does. A refusal that only other sessions cause is told when there is no other: else the
-// caller would wait for what never comes (P6).
+// refused returns the check and code that decline the whole request, or nil. A lock by another
+// session has the lowest priority, so that callers do not wait for a request that cannot succeed
+// (P6).
 func (ev *Evaluation) refused() (*shard.Check, *part) {
 	if ev.req.Sold {
 		if check, p := ev.stopsSale(); check != nil || ev.replaces != nil { // a change may leave the order without codes
@@ -319,13 +317,12 @@ func (ev *Evaluation) refused() (*shard.Check, *part) {
 		return &idle.check, idle
 	case ev.full != nil:
 		return ev.full, ev.sorted[0]
-	case len(ev.chosen) == 0: // the project's rules let none through
+	case len(ev.chosen) == 0: // the stacking rules exclude every code
 		return &shard.Check{Outcome: coupon.RedemptionRules, Refuses: true}, ev.sorted[0]
 	}
 	return nil, nil
 }
 
-// someLeftOut reports whether some codes are left out because they are refused.
 func (ev *Evaluation) someLeftOut() bool {
 	for _, p := range ev.sorted {
 		if p.check.Refuses {

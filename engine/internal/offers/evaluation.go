@@ -23,7 +23,7 @@ type evaluationState struct {
 	storedLines []wire.OrderItem // its lines as the command stores them
 	priced      coupon.Outcome   // OK if the order has a valid amount
 	stepsBefore int              // leading steps of stack that belong to earlier requests
-	ofGoods     bool             // the current code applies to purchased items only; see goods.go
+	ofGoods     bool             // the current code applies to purchased items only
 	full        *shard.Check     // set if the customer has too many reservations
 }
 
@@ -52,7 +52,7 @@ type evaluationBuffers struct {
 type part struct {
 	redeemable
 	place     int               // in the response; see inRequest
-	found     []shard.MeterView // meters, including the usage of preceding codes
+	found     []shard.MeterView // counters, including the usage of preceding codes
 	gives     []int64           // units of each line that the code makes free
 	before    orderAmounts      // of the order before this code, if it has rules
 	converted bool              // the discount has several currencies, and one was selected
@@ -126,8 +126,7 @@ func (ev *Evaluation) Refusal() *wire.Error {
 	return ev.refusalOf(p, check)
 }
 
-// breaks notes that the request does not meet a rule, unless it was found to fail before
-// that (P6).
+// breaks records a failed rule, unless an earlier failure takes precedence (P6).
 func (p *part) breaks(rule coupon.Outcome) {
 	if found := &p.facts.Evaluated; *found == coupon.OK || rule.Before(*found) {
 		*found = rule

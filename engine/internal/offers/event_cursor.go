@@ -11,8 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// EventsNow returns the cursor behind every event that was acknowledged before
-// the call; what follows it happens from now on.
+// EventsNow returns the cursor after every event acknowledged before the call.
 func (e *Offers) EventsNow(ctx context.Context, c core.Call) (string, error) {
 	v, _, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -26,7 +25,7 @@ func (e *Offers) EventsNow(ctx context.Context, c core.Call) (string, error) {
 	return e.EventCursorText(at), nil
 }
 
-// EventsFrom returns the cursor before everything that happened from an instant on.
+// EventsFrom returns the cursor before the first event at or after a time.
 func (e *Offers) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (string, error) {
 	v, _, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -40,18 +39,18 @@ func (e *Offers) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (str
 	return e.EventCursorText(cursor), nil
 }
 
-// cursorAfter is the cursor right behind a record of g's journal.
+// cursorAfter returns the cursor just after rec.
 func (e *Offers) cursorAfter(g *core.ShardGroup, rec *shard.Record) string {
 	return e.CursorAt(g.Index+1, rec.Seq, rec.Stamp)
 }
 
-// CursorAt is the cursor of which one journal was read up to seq, and the others up to an instant, as the
-// stream does, which merges the journals by time and at one time in their order (nextEvent). What another
-// journal gets later is behind it too, whatever its stamp.
+// CursorAt returns a cursor with one journal at seq and the others at stamp. Like the stream, it
+// orders events by time, then by journal. Records appended later follow the cursor whatever their
+// stamp.
 func (e *Offers) CursorAt(journal int, seq uint64, stamp int64) string {
 	at := make(EventCursor, 1+len(e.core.Shards))
 	for i := range at {
-		upTo := stamp // of those that come first at one time
+		upTo := stamp // earlier journals win ties
 		if i > journal {
 			upTo--
 		}
@@ -67,17 +66,17 @@ func (e *Offers) CursorAt(journal int, seq uint64, stamp int64) string {
 	return e.EventCursorText(at)
 }
 
-// journalUpTo returns the sequence of the last record stamped at or before an
-// instant; stamps never go back (P9).
+// journalUpTo returns the sequence number of the last record at or before stamp. Stamps are
+// monotonic (P9).
 func journalUpTo(g *core.ShardGroup, stamp int64) uint64 {
 	return uint64(sort.Search(int(g.State.LastSeq()), func(i int) bool {
 		var rec shard.Record
-		ok, _ := Record(g, uint64(i)+1, &rec) // unread: the cursor is further back
+		ok, _ := Record(g, uint64(i)+1, &rec) // an unreadable record moves the cursor back
 		return !ok || rec.Stamp > stamp
 	}))
 }
 
-// catalogUpTo is journalUpTo of the catalog, which keeps its newest records only.
+// catalogUpTo is journalUpTo for the catalog, which retains only recent records.
 func catalogUpTo(v catalog.View, stamp int64) uint64 {
 	return uint64(sort.Search(int(v.JournalLast()), func(i int) bool {
 		records, _ := v.JournalAfter(uint64(i), 1)
@@ -85,8 +84,7 @@ func catalogUpTo(v catalog.View, stamp int64) uint64 {
 	}))
 }
 
-// EventCursor is the last sequence seen of the catalog's journal, then of each
-// shard's.
+// EventCursor holds the last sequence number seen in the catalog's journal, then in each shard's.
 type EventCursor []uint64
 
 func (e *Offers) EventCursorText(at EventCursor) string {
@@ -97,8 +95,7 @@ func (e *Offers) EventCursorText(at EventCursor) string {
 	return e.SignCursor(CursorEvents, b)
 }
 
-// Generations sums up the generations of the shards: another number means that the
-// journals were restored to an older state in between.
+// Generations hashes the shard generations. The value changes with a restore.
 func (e *Offers) Generations() (mark uint64) {
 	for _, g := range e.core.Shards {
 		mark = mark*31 + uint64(g.State.Generation())

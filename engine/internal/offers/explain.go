@@ -11,9 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Explain runs the functions that decide, with a trace: every check in order,
-// actual against wanted, at the present or at a time that the request names. It
-// changes nothing.
+// Explain traces every check of a redemption with its actual and expected values, at the current or
+// requested time. It writes nothing.
 func (e *Offers) Explain(ctx context.Context, c core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
 	out, err := e.explain(ctx, &c, req)
 	if err == nil && out.Key == wire.KeyNotFound {
@@ -22,7 +21,7 @@ func (e *Offers) Explain(ctx context.Context, c core.Call, req *wire.ExplainRequ
 	return out, err
 }
 
-// explain shows the checks on each code. One code alone stands for itself.
+// explain lists the checks per code. Those of a single code are returned at the top level.
 func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
 	val := e.newValidation(c, req)
 	defer val.Release()
@@ -77,7 +76,7 @@ func (ev *Evaluation) explainCode(p *part) wire.ExplainedRedeemable {
 		if i >= own {
 			l := p.limits[i-own]
 			if l.Most == boundless {
-				continue // a rule says what it is for
+				continue // reported with its rule
 			}
 			one.Name = checks[i].Outcome.String() + "_" + strings.Trim(l.Scope+"_"+l.Period, "_")
 			if l.Measure != wire.MeasureRedemptions {
@@ -114,7 +113,8 @@ func explainCheck(c *shard.Check) wire.ExplainCheck {
 		count(wire.UnitTime, c.Wanted == shard.AlwaysFrom || c.Wanted == shard.AlwaysUntil)
 	case coupon.QuantityExceeded:
 		out.Actual, out.Wanted = strconv.FormatInt(c.Actual, 10)+" used", limitWords(c)
-		if count(wire.UnitUses, isUnlimited(c)); isUnlimited(c) && c.Scope == shard.ScopeCustomer { // only a limit counts her uses
+		// counted only under a limit
+		if count(wire.UnitUses, isUnlimited(c)); isUnlimited(c) && c.Scope == shard.ScopeCustomer {
 			out.Actual, out.ActualNumber = "not counted", wire.Opt[int64]{}
 		}
 	case coupon.GiftAmountExceeded, coupon.PointsExceeded:

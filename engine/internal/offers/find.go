@@ -15,22 +15,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Somebody has a text in hand and does not say what it is. Each kind of object is looked up as its
-// own path would, by an index, and only where the caller may read such objects.
+// Global search looks up a text in the index of each object type that the caller may read.
 
 const (
-	// foundMax of a kind are shown: whoever needs more asks for a list.
+	// foundMax bounds the results per object type.
 	foundMax = 8
-	// foundCards are the newest codes of a customer.
+	// foundCards bounds the codes listed with a customer.
 	foundCards = 5
-	// endingChars are shown of a code that is hidden, behind some of hidingMarks.
+	// endingChars is the number of characters visible in a masked code.
 	endingChars = 4
 	hidingMarks = "….•* "
 	// foundDeleted is the status of a deleted gift card.
 	foundDeleted = "DELETED"
 )
 
-// finder is one search.
 type finder struct {
 	e    *Offers
 	c    *core.Call
@@ -40,7 +38,7 @@ type finder struct {
 	out  []wire.Found
 }
 
-// Find returns what a text leads to, the most certain first.
+// Find returns the objects that match text, best match first.
 func (e *Offers) Find(ctx context.Context, c core.Call, text string) (*wire.List[wire.Found], error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -69,7 +67,7 @@ func (e *Offers) Find(ctx context.Context, c core.Call, text string) (*wire.List
 	return out, nil
 }
 
-// may reports whether the caller reads such objects. Keys of a project read them all.
+// may reports whether the caller can read an area.
 func (f *finder) may(area staff.Area) bool {
 	return f.c.Caller.May(area, staff.Read)
 }
@@ -86,7 +84,7 @@ func (f *finder) code(ctx context.Context) error {
 	if _, l := f.e.deletedCard(f.c, f.text); l != nil {
 		f.addDeleted(&l.View, by)
 	}
-	if len(found.Data) == 0 && f.c.Caller.Staff == staff.Till { // shop staff list no codes, and type what is read out to them
+	if len(found.Data) == 0 && f.c.Caller.Staff == staff.Till { // cashiers cannot list codes but do type dictated ones
 		return f.readOut(ctx)
 	}
 	return nil
@@ -111,19 +109,19 @@ func (f *finder) addCode(v *wire.Voucher, by string) {
 	f.out = append(f.out, one)
 }
 
-// addDeleted has no amount: nothing is owed on such a card.
+// addDeleted adds a deleted card, which has no outstanding balance.
 func (f *finder) addDeleted(card *shard.CodeView, by string) {
 	f.out = append(f.out, wire.Found{Object: "voucher", ID: f.e.VoucherID(card.Slot, card.Ordinal), By: by, Code: string(card.Code),
 		Status: foundDeleted, Currency: coupon.Currency(card.Currency).String(), CreatedAt: wire.Time(card.Created)})
 }
 
-// ending finds codes by what is left of them, or is shown of them.
+// ending finds codes by their last characters.
 func (f *finder) ending(context.Context) error {
 	end := f.text
 	if utf8.RuneCountInString(end) > endingChars {
 		end = strings.TrimLeft(end, hidingMarks)
 	}
-	if utf8.RuneCountInString(end) > endingChars { // it was read out
+	if utf8.RuneCountInString(end) > endingChars { // may contain separators
 		end = AsSaid(end)
 	}
 	found, err := f.e.Views.CodesEnding(f.p.Ordinal, end, foundMax, func(c *shard.CodeView) bool {
@@ -148,8 +146,7 @@ func (f *finder) addCodes(found []views.CodeRef, by string) {
 	}
 }
 
-// customer finds somebody by an id, an address or a number, with the newest codes and cards that
-// she has.
+// customer finds a customer by ID, email or phone, with their newest codes.
 func (f *finder) customer(context.Context) error {
 	id, by := f.e.customerByText(f.p, f.text)
 	if id == (coupon.ID{}) {
@@ -214,7 +211,7 @@ func (f *finder) redemption(ctx context.Context) error {
 	return nil
 }
 
-// campaigns are few, and all in memory.
+// campaigns scans all campaigns, which are few and in memory.
 func (f *finder) campaigns(context.Context) error {
 	text := asHeard(f.text)
 	found := f.v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: f.p.Ordinal, Descending: true, Limit: foundMax,
@@ -231,7 +228,7 @@ func (f *finder) campaigns(context.Context) error {
 	return nil
 }
 
-// refusals are found by the request: whoever was refused has its id, or the shop's log has it.
+// refusals finds declines by request ID.
 func (f *finder) refusals(ctx context.Context) error {
 	found, err := f.e.Refusals(ctx, *f.c, RefusalQuery{RequestID: f.text, Limit: foundMax})
 	if err != nil {

@@ -11,16 +11,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// FormerSince is the active version of the log in which every node can read former ids.
+// FormerSince is the first log version that supports former IDs.
 const FormerSince = 3
 
-// What a restored state lacked and a list has brought back (engine.Reconcile) is in new records. Shops have stored the ids
-// of the old ones, and refund by them. So answers go on showing these, and requests find the records by them.
+// Reconciliation (engine.Reconcile) recreates records lost in a restore. Shops refund by the
+// original IDs, so responses keep showing those and requests resolve them.
 
-// knownID is the id by which the world knows a redemption.
+// knownID returns a redemption's client-visible ID.
 func (e *Offers) knownID(rec *shard.Record) string { return e.RedemptionID(formerID(rec, rec.ID)) }
 
-// backOf is knownID of the redemption that a rollback gave back: the record of the rollback has its former id, too.
+// backOf is knownID for the redemption that a rollback reversed.
 func (e *Offers) backOf(rec *shard.Record) string { return e.RedemptionID(formerID(rec, rec.Ref)) }
 
 // formerID returns the ID that a record had before a restore, or else current.
@@ -31,7 +31,7 @@ func formerID(rec *shard.Record, current coupon.ID) coupon.ID {
 	return current
 }
 
-// withFormer adds the ids from before the restore to the details of what a list brings back.
+// withFormer adds the pre-restore IDs to a reconciled record's details.
 func withFormer(c *core.Call, details []byte) []byte {
 	if listed := core.Proof(&c.Caller).Listed; listed != nil {
 		return shard.AppendFormer(details, listed.Former[:]...)
@@ -39,32 +39,32 @@ func withFormer(c *core.Call, details []byte) []byte {
 	return details
 }
 
-// listed is what a list says of the redemption, if that is brought back; nil for what happens now.
+// listed returns the reconciliation entry, or nil for a live request.
 func (in *input) listed() *core.Listed { return core.Proof(&in.C.Caller).Listed }
 
-// markListed has the shop's own request get this redemption as its answer: see coupon.ListedFingerprintVersion.
+// markListed lets the shop's original request replay this redemption. See
+// coupon.ListedFingerprintVersion.
 func (ld *loader) markListed(h *shard.Header) {
 	if l := ld.listed(); l != nil {
 		h.FingerprintVersion, h.Fingerprint = coupon.ListedFingerprintVersion, uint64(l.OrderAmount)
 	}
 }
 
-// leaveEnds is for a redemption that has happened: its code may have ended since, or be closed at this hour.
+// leaveEnds lifts the expiration and schedule for a redemption that has already happened.
 func (p *redeemable) leaveEnds() {
 	p.Look.View.Until, p.facts.CampaignUntil, p.until, p.closed = shard.AlwaysUntil, shard.AlwaysUntil, shard.AlwaysUntil, false
 }
 
-// costsUnknown reports a redemption that was brought back without what its order cost.
+// costsUnknown reports whether rec was reconciled without an order amount.
 func costsUnknown(rec *shard.Record) bool {
 	return rec.FPVersion == coupon.ListedFingerprintVersion && rec.Fingerprint == 0
 }
 
-// formerly returns the records that a list has brought back for an id from before a restore: none for an id that is not lost,
-// and several for one that stood for several codes.
+// formerly returns the records recreated for a lost ID: one per code, or none if it was not lost.
 func (e *Offers) formerly(ctx context.Context, c *core.Call, id coupon.ID) ([]shard.Record, error) {
 	g := e.core.ShardOf(id.Slot)
 	if shard.GenerationOf(id) == g.State.Generation() {
-		return nil, nil // given out here since the last restore: generations have no order
+		return nil, nil // issued since the last restore; generations are unordered
 	}
 	var rec shard.Record
 	if ok, err := Event(g, id, &rec); ok || err != nil {
@@ -87,13 +87,13 @@ func (e *Offers) formerly(ctx context.Context, c *core.Call, id coupon.ID) ([]sh
 			found = append(found, rec)
 		}
 		if len(found) > 0 {
-			break // a redemption of a card is in both lists
+			break // a card redemption is in both lists
 		}
 	}
 	return found, nil
 }
 
-// nowKnownAs is the id of the record that stands for an id: the same, but for one that was lost and brought back.
+// nowKnownAs maps a lost ID to that of its reconciled record. Other IDs are unchanged.
 func (e *Offers) nowKnownAs(ctx context.Context, c *core.Call, id coupon.ID) (coupon.ID, error) {
 	again, err := e.formerly(ctx, c, id)
 	if err != nil || len(again) == 0 {
@@ -102,16 +102,16 @@ func (e *Offers) nowKnownAs(ctx context.Context, c *core.Call, id coupon.ID) (co
 	return again[0].ID, nil
 }
 
-// KnownUse is a redemption that a shop knows of.
+// KnownUse is an existing redemption that matches a reconciliation entry.
 type KnownUse struct {
 	*wire.Redemption
-	Now  string // the id of its record
-	ByID bool   // it was found by its id, not by its order
-	// IsBroughtBack: a list has made it.
+	Now  string // ID of its record
+	ByID bool   // matched by ID, not by order
+	// IsBroughtBack is set if reconciliation created it.
 	IsBroughtBack bool
 }
 
-// UseID reads the id of a redemption, or that of its entry in the ledger of a card.
+// UseID parses a redemption ID or the ID of its ledger entry.
 func (e *Offers) UseID(id string) (at coupon.ID, ok bool) {
 	if at, ok = e.core.Secret.ParseID(coupon.PrefixRedemption, id); !ok {
 		at, ok = e.core.Secret.ParseID(coupon.PrefixTransaction, id)
@@ -119,10 +119,10 @@ func (e *Offers) UseID(id string) (at coupon.ID, ok bool) {
 	return at, ok
 }
 
-// KnownUse looks for the redemption of a code by its id, which may be that of a stack, or by its order. nil is none. An order
-// may have several: fits chooses among them.
+// KnownUse finds a code's redemption by its own or parent ID, or else by order, in which case fits
+// selects one. It returns nil if there is none.
 func (e *Offers) KnownUse(ctx context.Context, c core.Call, code, id, order string, fits func(*KnownUse) bool) (*KnownUse, error) {
-	if err := e.AwaitViews(ctx); err != nil { // lists are behind after a restore
+	if err := e.AwaitViews(ctx); err != nil { // views lag after a restore
 		return nil, ViewError(&c, err)
 	}
 	at, named := e.UseID(id)
@@ -152,7 +152,7 @@ func (e *Offers) KnownUse(ctx context.Context, c core.Call, code, id, order stri
 		if ok, err := Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return nil, HistoryError(&c, err)
 		}
-		// One with an id of its own, or from before the restore, is another redemption on the same order.
+		// A record with its own former ID, or from before the restore, is a different redemption.
 		now := e.core.Shards[ref.Shard].State.Generation()
 		if _, n := rec.Former(); !named || n == 0 && shard.GenerationOf(rec.ID) == now && shard.GenerationOf(at) != now {
 			others = append(others, rec)
@@ -161,7 +161,7 @@ func (e *Offers) KnownUse(ctx context.Context, c core.Call, code, id, order stri
 	return e.useOf(&c, others, code, fits)
 }
 
-// redemptionsNamed are the records of a redemption, or of all codes of a stack.
+// redemptionsNamed returns the record of a redemption, or the children of a stacked one.
 func (e *Offers) redemptionsNamed(ctx context.Context, c *core.Call, id coupon.ID) ([]shard.Record, error) {
 	again, err := e.formerly(ctx, c, id)
 	if len(again) > 0 || err != nil {
@@ -187,7 +187,7 @@ func (e *Offers) redemptionsNamed(ctx context.Context, c *core.Call, id coupon.I
 	return again, nil
 }
 
-// useOf returns the first redemption of a code among records that fits.
+// useOf returns the first redemption of code that fits.
 func (e *Offers) useOf(c *core.Call, among []shard.Record, code string, fits func(*KnownUse) bool) (*KnownUse, error) {
 	for i := range among {
 		rec := &among[i]
@@ -206,15 +206,15 @@ func (e *Offers) useOf(c *core.Call, among []shard.Record, code string, fits fun
 	return nil, nil
 }
 
-// KnownEntry looks for an entry in the ledger of a card, by its id, by the id that its caller gave it, or by its key, however old.
-// amount is what it moved; none where that is not known any more.
+// KnownEntry finds a card's ledger entry of any age by ID, source ID or idempotency key. amount is
+// unset if it is no longer known.
 func (e *Offers) KnownEntry(ctx context.Context, c core.Call, card, id, source, key string) (amount wire.Opt[int64], found bool, err error) {
 	if err := e.AwaitViews(ctx); err != nil {
 		return amount, false, ViewError(&c, err)
 	}
 	if at, ok := e.core.Secret.ParseID(coupon.PrefixTransaction, id); ok {
 		if at.Seq&importedEntry != 0 {
-			return amount, true, nil // with the card
+			return amount, true, nil // imported with the card
 		}
 		same, err := e.redemptionsNamed(ctx, &c, at)
 		if len(same) > 0 || err != nil {
@@ -243,7 +243,7 @@ func (e *Offers) KnownEntry(ctx context.Context, c core.Call, card, id, source, 
 	return amount, false, nil
 }
 
-// hasKey reports an entry of a ledger that a change of the balance has made under a key.
+// hasKey reports whether entry is a balance change with the given idempotency key.
 func (e *Offers) hasKey(c *core.Call, entry, key string) (bool, error) {
 	id, ok := e.core.Secret.ParseID(coupon.PrefixTransaction, entry)
 	if !ok || key == "" || id.Seq&importedEntry != 0 {

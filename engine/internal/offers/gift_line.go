@@ -8,22 +8,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shop may send a free item back: with the lines of an answer, which say how many of each line were bought
-// (initial_quantity), or to say what it costs there: as a line with a price, but without the quantity and the amount
-// that its other lines have. Nobody bought this item, so a code that gives it away must not give a second one. Shipping
-// is no such item: it is bought once, whether its line says so or not.
+// A shop may include a free item in its request: either echoed from a response, with
+// initial_quantity, or as a line with only a price while its other lines have quantities. That item
+// was not bought, so the code must not add a second one. Shipping always counts as bought.
 
-// onlyPriced reports such a line.
 func onlyPriced(it *wire.OrderItem) bool { return it.Price.Set && !it.Quantity.Set && !it.Amount.Set }
 
-// countGiftLines leaves the units that were bought in lines that one of the codes gives something of.
+// countGiftLines reduces such lines to their purchased quantity.
 func (ev *Evaluation) countGiftLines() {
-	if ev.order == nil || ev.req.Sold { // a sale has the lines that the shop says
+	if ev.order == nil || ev.req.Sold { // an offline sale's lines are final
 		return
 	}
 	said, cart := ev.orderSaid().Items, &ev.cart.order
 	var items []wire.OrderItem
-	var given int64 // what the units cost that an answer had added
+	var given int64 // cost of the units that an earlier response added
 	for i := range said {
 		line, bought := &cart.Items[i], int64(0)
 		sentBack := !onlyPriced(&said[i]) || line.IsShipping() || !saysQuantity(said) || !ev.isGiven(i, false)
@@ -35,7 +33,7 @@ func (ev *Evaluation) countGiftLines() {
 			bought = initial
 		}
 		if items == nil {
-			items = slices.Clone(ev.order.Items) // the caller's stay as they are
+			items = slices.Clone(ev.order.Items) // do not modify the request
 		}
 		if sentBack {
 			given += costOf(line)
@@ -60,7 +58,7 @@ func (ev *Evaluation) countGiftLines() {
 	}
 }
 
-// costOf is what a line costs, as far as it says that.
+// costOf returns a line's amount, or else price times quantity.
 func costOf(it *promo.Item) int64 {
 	if it.HasAmount {
 		return it.Amount
@@ -69,8 +67,8 @@ func costOf(it *promo.Item) int64 {
 	return cost
 }
 
-// withoutGiven is the amount of an order without units of its lines that were given. Its own amount may have them, as an
-// answer does, or not.
+// withoutGiven returns the order amount excluding free units, which o.Amount may or may not
+// include.
 func withoutGiven(o *promo.Order, given int64) int64 {
 	var lines int64
 	for i := range o.Items {
@@ -82,7 +80,7 @@ func withoutGiven(o *promo.Order, given int64) int64 {
 	return min(o.Amount, lines)
 }
 
-// saysQuantity reports an order whose client writes quantities: where none has one, each line is one item.
+// saysQuantity reports whether any line has a quantity. If none does, each line is one item.
 func saysQuantity(items []wire.OrderItem) bool {
 	for i := range items {
 		if items[i].Quantity.Set {
@@ -92,7 +90,8 @@ func saysQuantity(items []wire.OrderItem) bool {
 	return false
 }
 
-// isGiven reports a line of the order that has what one of the codes gives away; ofGoods asks only discounts of goods.
+// isGiven reports whether any code gives away a line's product, optionally counting only discounts
+// on purchased items.
 func (ev *Evaluation) isGiven(line int, ofGoods bool) bool {
 	for i := range ev.Parts {
 		if p := &ev.Parts[i]; p.there {

@@ -12,21 +12,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who may not change balances gives no money and no points away by a detour either: by new cards, by a campaign of
-// which everybody may take one, by what a referral pays or an order earns. Whatever gives some is compared here with
-// what it was before. Its texts may change, and it may give less; to give more takes the right of a balance.
+// Without the balances permission, a caller must not create value through cards, claimable
+// campaigns, referrals or earning rules. Each change is compared with the previous state: it may
+// edit descriptions or grant less, but not more.
 
-// giving is what something gives that is money or points; nil is nothing.
+// giving describes the money or points that an object grants; nil means none.
 type giving struct {
 	on          bool
 	claimable   bool
-	from, until int64 // 0 is no bound
+	from, until int64 // 0 is unbounded
 	sum         int64
-	terms       string   // whatever else decides how much it is
-	rules       []string // the conditions for whom it is, and for what it is spent
+	terms       string   // other inputs to the amount
+	rules       []string // conditions on recipients and spending
 }
 
-// exceeds reports that g gives something that was does not.
+// exceeds reports whether g grants anything that was does not.
 func (g *giving) exceeds(was *giving) bool {
 	if g == nil || was == nil {
 		return g != nil
@@ -37,12 +37,13 @@ func (g *giving) exceeds(was *giving) bool {
 		g.sum > was.sum || g.terms != was.terms
 }
 
-// GivesFreely reports who may change balances. What a customer asks for was offered by somebody who might.
+// GivesFreely reports whether the caller may change balances. Shoppers pass, since they claim only
+// offers that were already authorized.
 func GivesFreely(c *core.Call) bool {
 	return core.AsShopper(c) != nil || c.Caller.May(staff.Balances, staff.Change)
 }
 
-// mayGive refuses a change after which more money or points are given.
+// mayGive rejects an unauthorized change that grants more money or points.
 func mayGive(c *core.Call, was, now *giving) error {
 	if GivesFreely(c) || !now.exceeds(was) {
 		return nil
@@ -50,7 +51,7 @@ func mayGive(c *core.Call, was, now *giving) error {
 	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance")
 }
 
-// MayGiveBy is mayGive for a command of the catalog. All that are proposed for a caller come here.
+// MayGiveBy applies mayGive to a catalog command. It runs for every command proposed for a caller.
 func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 	if GivesFreely(c) {
 		return nil
@@ -72,7 +73,7 @@ func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 			now.Active = b.Enabled
 			return mayGive(c, campaignGives(v, old), campaignGives(v, &now))
 		}
-	case *catalog.DeleteCampaign: // the money and the points on its cards would be gone
+	case *catalog.DeleteCampaign: // forfeits its cards' balances
 		if old := v.Campaign(b.Campaign); old != nil && IsOfCards(old) {
 			return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot delete cards with a balance")
 		}
@@ -90,7 +91,7 @@ func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 		return e.mayGiveByDocument(c, v, b)
 	case *catalog.PutJob:
 		switch campaign := v.Campaign(b.Campaign); b.Kind {
-		case wire.AsyncVoucherImport, wire.AsyncCampaignImport: // a file may have cards
+		case wire.AsyncVoucherImport, wire.AsyncCampaignImport: // the file may contain cards
 			return mayGive(c, nil, new(giving))
 		case wire.AsyncGenerate:
 			return MayGiveCards(c, campaign != nil && IsOfCards(campaign))
@@ -101,12 +102,12 @@ func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 	return nil
 }
 
-// IsOfCards reports a campaign whose codes have money or points.
+// IsOfCards reports whether a campaign's codes hold money or points.
 func IsOfCards(m *catalog.Campaign) bool {
 	return m.Voucher.Type == wire.VoucherGift || m.Voucher.Type == wire.VoucherLoyalty
 }
 
-// paysReferrals reports a referral program whose rewards are money or points.
+// paysReferrals reports whether m is a referral program that rewards money or points.
 func paysReferrals(v catalog.View, m *catalog.Campaign) bool {
 	program := ReferralShown(m)
 	if program == nil || program.ReferrerReward == nil {
@@ -116,7 +117,7 @@ func paysReferrals(v catalog.View, m *catalog.Campaign) bool {
 	return program.RefereeReward != nil || ok && IsOfCards(given)
 }
 
-// campaignGives is what a campaign gives. What it leaves out of the terms gives nobody more.
+// campaignGives returns a campaign's grant. The fields it omits cannot increase that.
 func campaignGives(v catalog.View, m *catalog.Campaign) *giving {
 	if !paysReferrals(v, m) && !IsOfCards(m) {
 		return nil
@@ -132,7 +133,6 @@ func campaignGives(v catalog.View, m *catalog.Campaign) *giving {
 	return g
 }
 
-// textOf writes what can be compared with another one of its type.
 func textOf(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {
@@ -141,7 +141,7 @@ func textOf(v any) string {
 	return string(text)
 }
 
-// mayLoosen refuses to change a validation rule that has to be met for money or points.
+// mayLoosen guards changes to a validation rule that gates money or points.
 func (e *Offers) mayLoosen(c *core.Call, v catalog.View, b *catalog.UpdateRule) error {
 	rule := v.ValidationRule(b.Rule)
 	if rule == nil {
@@ -166,7 +166,7 @@ func (e *Offers) mayLoosen(c *core.Call, v catalog.View, b *catalog.UpdateRule) 
 	return mayGive(c, was, now)
 }
 
-// mayGiveByDocument is about points that are earned, about rewards, and about products that are gift cards.
+// mayGiveByDocument guards earning rules, loyalty tiers, rewards and gift card products.
 func (e *Offers) mayGiveByDocument(c *core.Call, v catalog.View, b *catalog.PutDocument) error {
 	now := &catalog.Document{Project: b.Project, Kind: b.Kind, Parent: b.Parent, Body: b.Body}
 	old := v.Document(b.Document)
@@ -232,7 +232,8 @@ func documentGives(v catalog.View, d *catalog.Document) (*giving, error) {
 	return nil, nil
 }
 
-// mayGiveInProject is about what support gives as goodwill, and about cards that tills sell and pages take.
+// mayGiveInProject guards the goodwill and card sales limits, and publishing cards with public
+// keys.
 func (e *Offers) mayGiveInProject(c *core.Call, v catalog.View, b *catalog.UpdateProject) error {
 	p := v.Project(b.Project)
 	if p == nil {

@@ -11,10 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What giving.go asks of campaigns, asked of single cards: of new ones, of one that is handed out, and of one
-// that can be spent again.
+// This file applies mayGive to creating, assigning and reactivating single cards.
 
-// MayGiveCards refuses to make cards, or to hand them out.
+// MayGiveCards authorizes creating or assigning cards. It passes if some is false.
 func MayGiveCards(c *core.Call, some bool) error {
 	if !some {
 		return nil
@@ -30,7 +29,7 @@ func MayPublishCards(c *core.Call, some bool) error {
 	return MayGiveCards(c, some)
 }
 
-// cardGives is what a card gives after a change.
+// cardGives returns a card's grant after update q.
 func cardGives(v *shard.CodeView, q *shard.Update) *giving {
 	if !v.IsGift || v.Balance <= 0 {
 		return nil
@@ -49,7 +48,6 @@ func cardGives(v *shard.CodeView, q *shard.Update) *giving {
 	return g
 }
 
-// hasMoney reports a card with money or points on it, by its code.
 func (e *Offers) hasMoney(p *catalog.Project, code string) bool {
 	var l shard.Look
 	r := e.ResolveText(p, code, nil)
@@ -57,7 +55,7 @@ func (e *Offers) hasMoney(p *catalog.Project, code string) bool {
 	return l.View.Found && !l.View.Deleted && l.View.IsGift && l.View.Balance > 0
 }
 
-// mayChangeTerms refuses to take away what a card with money or points was bound by.
+// mayChangeTerms guards removing a rule or schedule from a card with a balance.
 func (e *Offers) mayChangeTerms(c *core.Call, p *catalog.Project, was, now *codeTerms) error {
 	dropped := was.Rule != "" && was.Rule != now.Rule || len(was.Schedule) > 0 && !bytes.Equal(was.Schedule, now.Schedule)
 	if !dropped || GivesFreely(c) || c.Caller.LegacyRights {
@@ -66,7 +64,7 @@ func (e *Offers) mayChangeTerms(c *core.Call, p *catalog.Project, was, now *code
 	return MayGiveCards(c, e.hasMoney(p, was.Code))
 }
 
-// MayChangeCard is mayGive for the fields that one request changes of many codes.
+// MayChangeCard is mayGive for one card of a bulk update.
 func MayChangeCard(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
 	if GivesFreely(c) {
 		return nil
@@ -80,7 +78,7 @@ func MayChangeCard(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
 	return mayUpdateCard(c, v, &q)
 }
 
-// MayRestoreCard is MayChangeCard for a code that gets back what was there before.
+// MayRestoreCard is MayChangeCard for undoing an update.
 func (e *Offers) MayRestoreCard(c *core.Call, id, was string) error {
 	var set wire.CodeFields
 	var l shard.Look

@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Discounts of goods, and the rules of their codes, ask what was bought (promo/goods.go). A shop that sends the lines
-// of an answer back sends what codes have put into the cart, too: it does not count, and is not given twice.
+// Discounts with OfGoods, and their rules, consider purchased items only. Free items echoed from an
+// earlier response do not count and are not granted twice.
 
 // isOfGoods reports whether a code applies to purchased items only. Cards follow the project.
 func (p *redeemable) isOfGoods(project *catalog.Project) bool {
@@ -25,7 +25,7 @@ func (ev *Evaluation) isOfGoods(p *part) bool {
 	return p.isOfGoods(ev.project) || p.discount != nil && ev.sellsCards()
 }
 
-// roleOf is what a line is by the project's word.
+// roleOf classifies a line by the project's shipping and fee lists.
 func roleOf(p *catalog.Project, it *promo.Item) promo.Role {
 	names := func(list []string) bool {
 		return slices.ContainsFunc(list, func(name string) bool { return name == it.ProductID || name == it.SKUID || name == it.SourceID })
@@ -39,12 +39,13 @@ func roleOf(p *catalog.Project, it *promo.Item) promo.Role {
 	return promo.RoleGoods
 }
 
-// countGiven finds out how many units of each line the codes of a pass make free, each alone.
+// countGiven counts the units of each line that the pass's codes make free, evaluating each code
+// alone.
 func (ev *Evaluation) countGiven() {
 	ev.given = ev.given[:0]
 	lines := len(ev.cart.order.Items)
 	for i := range ev.cart.order.Items {
-		ev.cart.order.Items[i].Given = 0 // of a pass with more codes
+		ev.cart.order.Items[i].Given = 0 // left by an earlier pass
 	}
 	for _, p := range ev.sorted {
 		p.gives = nil
@@ -68,7 +69,7 @@ func (ev *Evaluation) countGiven() {
 	ev.countGivenBefore(lines)
 }
 
-// lendGiven tells the lines what the other codes give.
+// lendGiven marks the units that codes other than p make free.
 func (ev *Evaluation) lendGiven(p *part) {
 	ev.ofGoods = ev.isOfGoods(p)
 	for i, n := range ev.given {
@@ -79,7 +80,7 @@ func (ev *Evaluation) lendGiven(p *part) {
 	}
 }
 
-// lacksShipping reports a code for free shipping that found none to make free, though the order may cost some.
+// lacksShipping reports whether a free shipping code found no shipping line.
 func (ev *Evaluation) lacksShipping(p *part, step *promo.Step) bool {
 	d, ok := ev.discountOf(p)
 	return ok && d.Kind == promo.Unit && d.OfGoods && ev.cart.has && len(step.Units) == 0

@@ -14,15 +14,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shard's journal is in two places: what is young in the shard's memory, what was
-// archived in the history. Readers come here and do not see the difference: they look in
-// memory first and then in the history, which is durable before memory lets go, so a
-// record that moves meanwhile is found in one of the two.
+// Recent journal records are in the shard's memory and archived ones in the history. The functions
+// here try memory first. A record is durable in the history before it is evicted, so a concurrent
+// move cannot hide it.
 
-// HistoryFiltersMax bounds the filters of all histories in memory.
+// HistoryFiltersMax bounds the memory of all history filters.
 const HistoryFiltersMax = history.DefaultFilterBytes
 
-// OpenHistory opens what a shard has archived, before its log is replayed.
+// OpenHistory opens a shard's archive. It must run before log replay.
 func (e *Offers) OpenHistory(g *core.ShardGroup) error {
 	h, err := history.Open(history.Config{FS: e.core.FS, Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
 		FilterBytes: HistoryFiltersMax / int64(e.core.Catalog.View().Cluster().Shards),
@@ -44,8 +43,8 @@ func SeqOfRecord(b []byte) uint64 {
 	return shard.TracesOf(b).Seq
 }
 
-// CheckHistory compares the history with the journal, once it is loaded: it must hold
-// what was archived, or else memory must, and be of the same journal and no other.
+// CheckHistory verifies that the history belongs to the loaded journal and that no archived record
+// is missing.
 func CheckHistory(g *core.ShardGroup) error {
 	archived, chain := g.State.Archived()
 	behind := g.CatchUp()
@@ -55,7 +54,7 @@ func CheckHistory(g *core.ShardGroup) error {
 			g.Index, end, archived, g.State.LastSeq()), behind)
 	}
 	var b []byte
-	for seq := archived + 1; seq <= end; seq++ { // written, and not archived before a stop
+	for seq := archived + 1; seq <= end; seq++ { // written, but not marked archived before shutdown
 		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
 			return CheckHistory(g) // the leader has archived it since
 		}
@@ -67,7 +66,6 @@ func CheckHistory(g *core.ShardGroup) error {
 	return nil
 }
 
-// old decodes what the history has found.
 func old(b []byte, err error, rec *shard.Record) (bool, error) {
 	switch {
 	case errors.Is(err, history.ErrNotFound):
@@ -81,7 +79,8 @@ func old(b []byte, err error, rec *shard.Record) (bool, error) {
 	return true, nil
 }
 
-// Record reads the record with a sequence, as it may be shown; false when there is none.
+// Record reads a record by sequence number and decrypts or redacts it. It returns false if there is
+// none.
 func Record(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
 	ok, err := storedRecord(g, seq, rec)
 	if ok {
@@ -90,7 +89,7 @@ func Record(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
 	return ok, err
 }
 
-// Event reads the record with a public id, as it may be shown; false when there is none.
+// Event is like Record, but looks up a public ID.
 func Event(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
 	ok, err := storedEvent(g, id, rec)
 	if ok {
@@ -134,14 +133,12 @@ func archivedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, e
 	return found && rec.ID == id, err
 }
 
-// NewestRollback reads the newest rollback of a redemption whose record is red. One
-// whose redemption is in memory is there too.
+// NewestRollback reads the latest rollback of red. If red is in memory, so are its rollbacks.
 func NewestRollback(g *core.ShardGroup, red, rec *shard.Record) (bool, error) {
 	return NewestReversal(g, shard.KindRollback, red, rec)
 }
 
-// NewestReversal is NewestRollback also for the newest return of goods (KindReturn) that a
-// redemption or an order sold.
+// NewestReversal generalizes NewestRollback to returns (KindReturn).
 func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
 	ok, err := storedReversal(g, kind, red, rec)
 	if ok {
@@ -154,8 +151,8 @@ func storedReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record)
 	return g.NewestReversal(kind, red.ID, red.Seq, rec)
 }
 
-// ReplayChunk completes the answer to a chunk that was applied before: its record may
-// be archived, and then the shard says only where it is.
+// ReplayChunk completes the reply to a replayed chunk. For an archived record, the shard returns
+// only its position.
 func ReplayChunk(g *core.ShardGroup, r *shard.Reply) error {
 	var rec shard.Record
 	ok, err := Record(g, r.Seq, &rec)
@@ -165,8 +162,7 @@ func ReplayChunk(g *core.ShardGroup, r *shard.Reply) error {
 	return shard.ReplayChunk(&rec, r)
 }
 
-// HistoryError answers a request whose record could not be read, or was not there although
-// it must be.
+// HistoryError returns the API error for an unreadable or missing record.
 func HistoryError(c *core.Call, err error) *wire.Error {
 	if err == nil {
 		return core.Fail(c, wire.KeyInternalError, "a journal record is missing")
@@ -174,7 +170,7 @@ func HistoryError(c *core.Call, err error) *wire.Error {
 	return core.Fail(c, wire.KeyInternalError, err.Error())
 }
 
-// WholeJournal is a shard as a source of the views: its journal from the beginning.
+// WholeJournal exposes a shard's journal, including archived records, to the views.
 type WholeJournal struct {
 	*shard.Shard
 	G   *core.ShardGroup
@@ -183,9 +179,9 @@ type WholeJournal struct {
 
 var _ views.Source = (*WholeJournal)(nil)
 
-// Record satisfies views.Source. A record that cannot be read stops a view where it is.
+// Record implements views.Source. An unreadable record halts the view.
 func (w *WholeJournal) Record(seq uint64, rec *shard.Record) bool {
-	return w.said(storedRecord(w.G, seq, rec)) // the views keep nothing of what requests said
+	return w.said(storedRecord(w.G, seq, rec)) // views store no metadata, so skip decryption
 }
 
 // Event satisfies views.Source.

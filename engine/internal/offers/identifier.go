@@ -8,10 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// A limit by identifier counts what the request names. A phone number or an e-mail address is compared as those of
-// customers are: else each way to write it would be another phone.
+// Per-identifier limits normalize phone numbers and email addresses like those of customers, so
+// that respelling one does not evade the limit.
 
-// subjectOf is the value of an identifier as it is counted.
 func subjectOf(p *catalog.Project, typed string) string {
 	if phone := coupon.PhoneName(typed); phone != "" {
 		return phone
@@ -22,8 +21,8 @@ func subjectOf(p *catalog.Project, typed string) string {
 	return typed
 }
 
-// lessTyped is the limit less what was counted under the text as it was typed, before contacts were compared. Nothing
-// is added there any more.
+// lessTyped reduces a limit by the usage that older releases counted under the unnormalized text.
+// That counter no longer grows.
 func (ld *loader) lessTyped(p *redeemable, l *catalog.Limit, zone *time.Location, subject, typed string) *catalog.Limit {
 	if typed == subject {
 		return l

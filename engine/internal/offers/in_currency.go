@@ -5,8 +5,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// inCurrency refuses an amount that a request says in another currency than it would be taken in. One that names none
-// is in the right one.
+// inCurrency rejects a requested currency that differs from the expected one. An empty one is
+// accepted.
 func inCurrency(c *core.Call, key, field, said string, own uint16) error {
 	switch is := coupon.Currency(own).String(); {
 	case said == "" || said == is:

@@ -50,7 +50,8 @@ type Assumptions struct {
 	FirstOrder  wire.Opt[bool]    // whether this is the customer's first order
 }
 
-// simulatedFor is the instant for which a dry run is to decide, 0 for the present. A day is its beginning.
+// simulatedFor returns the time at which a dry run is evaluated, or 0 for the present. A date means
+// the start of that day.
 func (in *input) simulatedFor() int64 {
 	if !in.req.Now.IsDay() {
 		return int64(in.req.Now)

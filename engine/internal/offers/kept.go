@@ -14,13 +14,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Codes that are kept for a file are not handed out. A file has all codes of its campaign that were free when it was made, so it
-// is enough to say when these were issued: one small document for a campaign, however many codes it has. The document raises the
-// campaign's fence, so no publication that has not seen it is written after it (P7).
+// Codes reserved for an export are never published. An export covers all codes of its campaign that
+// were free at the time, so one small document of issue time spans identifies them. The document
+// raises the campaign's fence, so every later publication sees it (P7).
 
 var keptKind = core.DocumentKind{Kind: catalog.DocumentKept, Name: "file", Op: core.OpKept, Invalid: wire.KeyInvalidPayload, Fence: catalog.CampaignFence}
 
-// keptFilesMax and purposeCharsMax keep them within a document.
+// keptFilesMax and purposeCharsMax bound the document's size.
 const keptFilesMax, purposeCharsMax = 20, 100
 
 type keptContent struct {
@@ -33,12 +33,12 @@ type keptFile struct {
 	By      uint32      `json:"by,omitempty"`
 	At      int64       `json:"at"`
 	Issued  shard.Spans `json:"issued"`
-	// Codes is how many it had at first. With SingleUse it has none that work more than once.
+	// Codes is the initial count. SingleUse excludes multi-use codes.
 	Codes     int64 `json:"codes,omitempty"`
 	SingleUse bool  `json:"single_use,omitempty"`
 }
 
-// keptOf reads the files of a campaign; the document is nil if there never was one.
+// keptOf returns a campaign's exports. The document is nil if there never were any.
 func (e *Offers) keptOf(v catalog.View, m *catalog.Campaign) (*catalog.Document, []keptFile) {
 	d, _ := v.DocumentByRef(m.Project, keptKind.Kind, m.ID)
 	if content, ok := e.kept.Of(d); ok {
@@ -47,7 +47,7 @@ func (e *Offers) keptOf(v catalog.View, m *catalog.Campaign) (*catalog.Document,
 	return d, nil
 }
 
-// KeptSpans says when the codes of a campaign were issued that are kept.
+// KeptSpans returns the issue times of a campaign's reserved codes.
 func (e *Offers) KeptSpans(v catalog.View, m *catalog.Campaign) (all shard.Spans) {
 	_, files := e.keptOf(v, m)
 	for i := range files {
@@ -56,7 +56,7 @@ func (e *Offers) KeptSpans(v catalog.View, m *catalog.Campaign) (all shard.Spans
 	return all
 }
 
-// FreeSpans says when those were issued that there are now, and are not kept.
+// FreeSpans returns the issue times of its existing unreserved codes.
 func (e *Offers) FreeSpans(v catalog.View, m *catalog.Campaign) (free shard.Spans) {
 	kept, after, now := e.KeptSpans(v, m), int64(0), int64(0)
 	slices.SortFunc(kept, func(a, b shard.Span) int { return cmp.Compare(a.After, b.After) })
@@ -72,7 +72,7 @@ func (e *Offers) FreeSpans(v catalog.View, m *catalog.Campaign) (free shard.Span
 	return free
 }
 
-// countFree counts the codes of a campaign that nobody has, of those that were issued in some spans.
+// countFree counts a campaign's unassigned codes issued within the spans.
 func (e *Offers) countFree(m *catalog.Campaign, in shard.Spans) (n int64) {
 	var found []shard.CodePlace
 	for _, g := range e.core.Shards {
@@ -84,7 +84,7 @@ func (e *Offers) countFree(m *catalog.Campaign, in shard.Spans) (n int64) {
 	return n
 }
 
-// CountForFile is countFree, with singleUse less the codes that work more than once.
+// CountForFile is countFree, excluding multi-use codes if singleUse is set.
 func (e *Offers) CountForFile(v catalog.View, m *catalog.Campaign, in shard.Spans, singleUse bool) int64 {
 	n := e.countFree(m, in)
 	if singleUse && m.Voucher.Type == wire.VoucherDiscount {
@@ -93,12 +93,12 @@ func (e *Offers) CountForFile(v catalog.View, m *catalog.Campaign, in shard.Span
 	return max(0, n)
 }
 
-// IsSingleUse reports a campaign whose codes work once, unless one has a number of its own.
+// IsSingleUse reports whether a campaign's codes are single-use by default.
 func IsSingleUse(m *catalog.Campaign) bool {
 	return m.Voucher.Type == wire.VoucherDiscount && m.Voucher.Quantity == 1 && !IsShared(m)
 }
 
-// IsFreeIn reports a code that countFree counts.
+// IsFreeIn reports whether countFree counts a code.
 func (e *Offers) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) bool {
 	var l shard.Look
 	r := e.Resolve(e.core.Catalog.View().Project(m.Project), id, nil)
@@ -106,7 +106,7 @@ func (e *Offers) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) bool {
 	return l.View.Found && in.Has(l.View.Created) && r.Group.State.IsFree(shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, IsShared(m))
 }
 
-// CampaignOfFile finds a campaign for a file of its codes, with all codes that were acknowledged.
+// CampaignOfFile finds a campaign and waits until all acknowledged codes are visible.
 func (e *Offers) CampaignOfFile(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
 	m, err := e.FindCampaign(ctx, c, ref, role)
 	for i := 0; err == nil && i < len(e.core.Shards); i++ {
@@ -115,7 +115,7 @@ func (e *Offers) CampaignOfFile(ctx context.Context, c *core.Call, ref, role str
 	return m, err
 }
 
-// MayKeep refuses a campaign of which no code can be kept.
+// MayKeep rejects a campaign with a shared code.
 func MayKeep(c *core.Call, m *catalog.Campaign) error {
 	if IsShared(m) {
 		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "is only for codes assigned to a single customer, but this code is public")
@@ -123,7 +123,7 @@ func MayKeep(c *core.Call, m *catalog.Campaign) error {
 	return nil
 }
 
-// Keep keeps the free codes of a campaign for a file, and says when they were issued. A retry finds those of its first attempt.
+// Keep reserves a campaign's free codes and returns their issue times. It is idempotent.
 func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, purpose string, singleUse bool) (id string, issued shard.Spans, err error) {
 	if err := MayKeep(c, m); err != nil {
 		return "", nil, err
@@ -149,12 +149,12 @@ func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, pu
 	return id, issued, err
 }
 
-// NoneFree refuses a file that would be empty.
+// NoneFree returns the error for an export that would be empty.
 func NoneFree(c *core.Call) error {
 	return core.Fail(c, wire.KeyNoVoucherSuitableForPublishing, "The campaign has no unassigned codes")
 }
 
-// KeptFor says when the codes of a file were issued, and whether it has only those that work once.
+// KeptFor returns the issue times of an export's codes, and whether it has only single-use ones.
 func (e *Offers) KeptFor(c *core.Call, m *catalog.Campaign, id string) (issued shard.Spans, singleUse bool, err error) {
 	if f, ok := e.keptByID(e.core.Catalog.View(), m, id); ok {
 		return f.Issued, f.SingleUse, nil
@@ -162,7 +162,7 @@ func (e *Offers) KeptFor(c *core.Call, m *catalog.Campaign, id string) (issued s
 	return nil, false, core.Missing(c, keptKind.Name, id)
 }
 
-// PurposeOfKept says what a file is for, and whether its codes are still kept.
+// PurposeOfKept returns an export's purpose and whether its codes are still reserved.
 func (e *Offers) PurposeOfKept(v catalog.View, m *catalog.Campaign, id string) (purpose string, kept bool) {
 	f, kept := e.keptByID(v, m, id)
 	return f.Purpose, kept
@@ -176,7 +176,7 @@ func (e *Offers) keptByID(v catalog.View, m *catalog.Campaign, id string) (keptF
 	return keptFile{}, false
 }
 
-// FreeKeptCodes lets the codes that were kept for a file be handed out again.
+// FreeKeptCodes releases the codes reserved for an export.
 func (e *Offers) FreeKeptCodes(ctx context.Context, c core.Call, campaign, id string) error {
 	m, err := e.FindCampaign(ctx, &c, campaign, core.RoleUser)
 	if err != nil {
@@ -190,7 +190,7 @@ func (e *Offers) FreeKeptCodes(ctx context.Context, c core.Call, campaign, id st
 	})
 }
 
-// editKept changes the files of a campaign. edit runs again when somebody else has changed them meanwhile.
+// editKept edits a campaign's exports, retrying on conflict.
 func (e *Offers) editKept(ctx context.Context, c *core.Call, m *catalog.Campaign, edit func(catalog.View, []keptFile) ([]keptFile, error)) error {
 	keyless := *c
 	keyless.Key = ""
@@ -212,7 +212,8 @@ func (e *Offers) editKept(ctx context.Context, c *core.Call, m *catalog.Campaign
 	return core.Fail(c, wire.KeyUnavailable, "The campaign's exports were modified concurrently; try again")
 }
 
-// KeptCodes says how many codes of a campaign are free, what these can cost, and for which files others are kept.
+// KeptCodes reports a campaign's free codes, their maximum cost, and the exports that reserve
+// others.
 func (e *Offers) KeptCodes(ctx context.Context, c core.Call, campaign string) (*wire.KeptCodes, error) {
 	m, err := e.CampaignOfFile(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {

@@ -12,29 +12,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Shops that give no keys send a paid order again at each later change: when it is shipped,
-// delivered, given a note. In a project whose idempotency_source is order.source_id such a
-// request redeems a code once for an order, for as long as the redemption is kept; where it is order,
-// one with a key does, too, but for what a card pays (paid.go). What is
-// in memory the shard sees (shard/apply_redeem_once.go); what was archived is looked for here, before
-// anything is proposed.
+// Shops without idempotency keys resend a paid order on every status change. With
+// idempotency_source order.source_id, a keyless request redeems each code once per order for as
+// long as the record is retained. With the source "order", so does a keyed request, except for card
+// payments. The shard checks records in memory; archived ones are checked here before proposing.
 
-// once reports a request that redeems only what its order has not redeemed yet.
+// once reports whether a request skips codes that its order has already redeemed.
 func once(id *core.Identity) bool {
 	return id.ByOrder() && id.Flags&(shard.FlagDerived|shard.FlagOnce) != 0
 }
 
-// orderFingerprint covers what makes a paid order the same when it is sent again: its number,
-// the codes with what is asked of each, and the amount. Status, metadata, lines and session
-// change while the order goes its way. The customer is compared by sameCustomer, since one has
-// several names; only who has none is known by the profile.
+// orderFingerprint covers the order's source ID, codes and amount. It ignores status, metadata,
+// lines and session, which change over an order's life. sameCustomer compares the customer, who may
+// have several identifiers; only an anonymous one is hashed here.
 func (ld *loader) orderFingerprint() uint64 {
 	f := ld.E.core.Secret.NewFingerprinter(ld.buf.said)
 	f.AddInt(int64(core.OpRedeem))
 	f.AddString(ld.req.Order.SourceID)
 	for i := range ld.req.Redeemables {
 		q := &ld.req.Redeemables[i]
-		if len(ld.req.Redeemables) > 1 { // one alone is where the request is looked for
+		if len(ld.req.Redeemables) > 1 { // a single code is already the lookup key
 			f.AddString(foldedCode(ld.project, q.ID))
 		}
 		f.AddInt(q.Gift.Credits.Or(0))
@@ -53,7 +50,7 @@ func (ld *loader) orderFingerprint() uint64 {
 	return sum
 }
 
-// foldedCode is a code without the differences that its project knows none of.
+// foldedCode normalizes a code by the project's rules.
 func foldedCode(p *catalog.Project, text string) string {
 	folded, err := RulesOf(p).AppendFolded(nil, []byte(text))
 	if err != nil {
@@ -62,8 +59,8 @@ func foldedCode(p *catalog.Project, text string) string {
 	return string(folded)
 }
 
-// sameCustomer reports whether the request speaks of the customer of the record, by whatever
-// name. Who was forgotten since is nobody's equal, and is not held against the order.
+// sameCustomer reports whether the request names rec's customer by any identifier. A customer
+// erased since does not cause a conflict.
 func (ld *loader) sameCustomer(rec *shard.Record) bool {
 	if !ld.id.ByOrder() || !rec.ByOrder() || ld.customer.nameless {
 		return true
@@ -71,7 +68,8 @@ func (ld *loader) sameCustomer(rec *shard.Record) bool {
 	if ld.isCustomer(&ld.customer, rec.Customer) {
 		return true
 	}
-	now, err := ld.E.IdentifyCustomer(ld.C, ld.project, ld.req.Customer) // who was created with the first request
+	// the first request may have created them
+	now, err := ld.E.IdentifyCustomer(ld.C, ld.project, ld.req.Customer)
 	return err == nil && ld.isCustomer(&now, rec.Customer)
 }
 
@@ -87,7 +85,7 @@ func (ld *loader) isCustomer(c *CustomerRef, id coupon.ID) bool {
 	return !there && c.ID == (coupon.ID{}) && c.Missing == nil
 }
 
-// saidAmount is the amount of an order, or what its lines come to where it names none.
+// saidAmount returns an order's amount, or else the sum of its lines.
 func saidAmount(o *wire.Order) (sum int64) {
 	if amount, ok := o.Amount.Get(); ok {
 		return amount
@@ -99,7 +97,7 @@ func saidAmount(o *wire.Order) (sum int64) {
 	return sum
 }
 
-// saidOf is the fingerprint that the identity of the request asks for.
+// saidOf returns the fingerprint that the request's identity uses.
 func (ld *loader) saidOf(customer coupon.Hash) uint64 {
 	if ld.id.ByOrder() {
 		return ld.orderFingerprint()
@@ -107,8 +105,8 @@ func (ld *loader) saidOf(customer coupon.Hash) uint64 {
 	return ld.fingerprint(customer)
 }
 
-// SameRequest reports whether the request is the one that left the record. It is compared
-// by the rule of the record, which an older release left or another setting of the project.
+// sameRequest reports whether rec was written by this request. It uses rec's fingerprint version,
+// which may stem from an older release or other settings.
 func (ld *loader) sameRequest(rec *shard.Record) bool {
 	switch {
 	case once(&ld.id) && (!ld.id.IsKeyed() || rec.Key != ld.id.Key):
@@ -125,13 +123,13 @@ func (ld *loader) sameRequest(rec *shard.Record) bool {
 	return true
 }
 
-// sameNumber reports whether the request is not for another order of the shop than the one of the record.
+// sameNumber returns false only if the request and rec name different orders.
 func (ld *loader) sameNumber(rec *shard.Record) bool {
 	number := shard.DetailOf(rec.Details, shard.TagOrderSource)
 	return len(number) == 0 || ld.req.Order == nil || wire.Unnamed(ld.req.Order.SourceID) || string(number) == ld.req.Order.SourceID
 }
 
-// expectOrder has a look find what the order has redeemed.
+// expectOrder makes q also find the order's earlier redemption.
 func (ld *loader) expectOrder(q *shard.Query) {
 	q.Order, q.Codes, q.Past = nil, ld.id.IsKeyed() && !ld.req.Past, ld.req.Past
 	if once(&ld.id) {
@@ -139,15 +137,15 @@ func (ld *loader) expectOrder(q *shard.Query) {
 	}
 }
 
-// beginLook notes how far the journal has come, before memory, history and views are looked at.
+// beginLook records the journal position. It must precede reads of memory, history and views.
 func (ld *loader) beginLook() {
 	if (ld.req.Order != nil || ld.earlier.asked) && ld.group != nil {
 		ld.seen = ld.group.State.LastSeq()
 	}
 }
 
-// lookBackFor looks in the history for what the order has redeemed of a code that was just
-// looked at. A code without a use that stands has nothing there.
+// lookBackFor searches the history for the order's redemption of a loaded code. Codes without an
+// active redemption are skipped.
 func (ld *loader) lookBackFor(ref *codeRef, l *shard.Look) error {
 	v := &l.View
 	if !once(&ld.id) || l.HasReceipt || !v.Found || (v.Used == 0 || v.IsGift && ld.id.IsKeyed()) && !ld.req.Past {
@@ -165,11 +163,11 @@ func (ld *loader) lookBackFor(ref *codeRef, l *shard.Look) error {
 	return nil
 }
 
-// redeemedFor reads the archived redemption of a code that stands for an order of the shop. Who tells the past finds it also
-// if it was given back since.
+// redeemedFor reads a code's active archived redemption for an order. For an import, an imported
+// redemption matches even if it was rolled back.
 func redeemedFor(g *core.ShardGroup, v *shard.CodeView, key coupon.Hash, source []byte, past bool, rec *shard.Record) (bool, error) {
 	trace := shard.ReceiptTrace(shard.KindRedeem, v.Slot, uint64(v.Ordinal), key)
-	over := map[uint64]bool{} // those that were rolled back since
+	over := map[uint64]bool{} // rolled back
 	history, err := node.Past(g)
 	if err != nil {
 		return false, err
@@ -194,16 +192,14 @@ func redeemedFor(g *core.ShardGroup, v *shard.CodeView, key coupon.Hash, source 
 	}
 }
 
-// identifyRedemption is identify with the project's idempotency_source: a client
-// that cannot set a header may have its tracking id or order as the key. The
-// header always wins; what it redeems is still known by its order (key_order.go), and with the
-// source "order" a code is redeemed once for that all the same. The
-// fingerprint is the caller's to fill in.
+// identifyRedemption derives the idempotency identity from the header or else, by
+// idempotency_source, from the tracking ID or order. A keyed redemption is still indexed by its
+// order, and with the source "order" deduplicated by it. The caller sets the fingerprint.
 func (e *Offers) identifyRedemption(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) core.Identity {
 	named := req.Order != nil && !wire.Unnamed(req.Order.SourceID)
 	byOrder := named && (p.IdempotencySource == core.SourceOrderSource || p.IdempotencySource == core.SourceOrder)
 	switch {
-	case req.Past && named: // the same code has been redeemed for the same order once, whoever tells it how often
+	case req.Past && named: // imports are deduplicated by code and order
 		id := e.core.Identify(c, core.OpRedeem, 0)
 		id.Flags |= shard.FlagOrder | shard.FlagOnce
 		return id
@@ -216,18 +212,19 @@ func (e *Offers) identifyRedemption(c *core.Call, p *catalog.Project, req *wire.
 	if byOrder {
 		id.Flags |= shard.FlagOrder
 	}
-	if byOrder && p.IdempotencySource == core.SourceOrder && core.Proof(&c.Caller).Listed == nil { // a list may have it twice
+	// reconciliation may list a code twice
+	if byOrder && p.IdempotencySource == core.SourceOrder && core.Proof(&c.Caller).Listed == nil {
 		id.Flags |= shard.FlagOnce
 	}
 	return id
 }
 
-// SlotOfKey is where something new lies that follows from no name: a retry meets its receipt there.
+// SlotOfKey returns the slot for a new unnamed object, where a retry finds its receipt.
 func SlotOfKey(id core.Identity) uint16 { return uint16(id.Key.Hi % coupon.Slots) }
 
-// fingerprint covers operation, redeemables, order, customer and metadata; not
-// path, tracking id, expansions or preferences. customer is the one identity
-// that stays the same before and after the customer came into being.
+// fingerprint covers the operation, redeemables, order, customer and metadata, but not the path,
+// tracking ID, expansions or preferences. customer must be the same before and after the customer
+// is created.
 func (ld *loader) fingerprint(customer coupon.Hash) uint64 {
 	f := ld.E.core.Secret.NewFingerprinter(ld.buf.said)
 	f.AddInt(int64(core.OpRedeem))

@@ -14,10 +14,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What the catalog knows of the products in an order and of its customer. Without products in
-// the project nothing of it is looked up, and a customer only where a rule asks.
+// This file resolves an order's products and its customer's segments. Products are looked up only
+// if the project has any, and the customer only when a rule needs them.
 
-// knownLine is what is known of the product of one line.
+// knownLine is an order line with its catalog product.
 type knownLine struct {
 	ev *Evaluation
 	goods
@@ -26,7 +26,7 @@ type knownLine struct {
 
 var _ promo.Known = (*knownLine)(nil)
 
-// ItemAt is a line of an order as rules see it at an instant, with its product.
+// ItemAt resolves an order line for evaluating rules at a given time.
 func (e *Offers) ItemAt(project uint32, item *wire.OrderItem, at int64) promo.Item {
 	v := e.core.Catalog.View()
 	it := toItem(item)
@@ -36,8 +36,8 @@ func (e *Offers) ItemAt(project uint32, item *wire.OrderItem, at int64) promo.It
 	return it
 }
 
-// knowLines finds the products of the order, and fills in what the lines leave out: name,
-// price, metadata and ids. The request stays as it is: it is known again by what it says.
+// knowLines looks up the order's products and fills in missing names, prices, metadata and IDs. It
+// copies the order, because the request is fingerprinted.
 func (ev *Evaluation) knowLines() {
 	ev.order, ev.lines, ev.given = ev.orderSaid(), ev.lines[:0], ev.given[:0]
 	if ev.order == nil || len(ev.order.Items) == 0 || !ev.E.hasProducts(ev.View, ev.project.Ordinal) && !ev.E.hasCollections(ev.View, ev.project) {
@@ -55,18 +55,19 @@ func (ev *Evaluation) knowLines() {
 		return
 	}
 	full := *ev.order
-	full.Items = slices.Clone(full.Items) // answers keep them
+	full.Items = slices.Clone(full.Items) // responses retain them
 	currency := cmp.Or(full.Currency, ev.project.Currency)
 	for i := range ev.lines {
 		ev.lines[i].fillPrice(ev.project, &full.Items[i], currency)
-		if size <= coupon.KeptBytesMax { // more could not be kept with the redemption
+		if size <= coupon.KeptBytesMax { // otherwise too large to store
 			ev.lines[i].fill(&full.Items[i])
 		}
 	}
 	ev.order = &full
 }
 
-// lendLines lets rules and discounts ask for what is known of the lines. Gift cards are no goods.
+// lendLines exposes the resolved products to rules and discounts. Gift cards do not count as
+// merchandise.
 func (ev *Evaluation) lendLines() {
 	for i := range ev.lines {
 		it := &ev.cart.order.Items[i]
@@ -78,18 +79,18 @@ func (e *Offers) hasProducts(v catalog.View, project uint32) bool {
 	return v.HasDocuments() && v.CountDocuments(project, catalog.DocumentProduct) > 0
 }
 
-// hasCollections reports collections that a line may belong to by what it says itself.
+// hasCollections reports whether a line could match a collection by its own fields.
 func (e *Offers) hasCollections(v catalog.View, p *catalog.Project) bool {
 	return EvaluationOf(p) >= wire.EvaluationOfGoods && v.HasDocuments() && v.CountDocuments(p.Ordinal, catalog.DocumentCollection) > 0
 }
 
-// pricedItems are lines of an order with the prices that are known, where they say none.
+// pricedItems fills in missing prices from the catalog.
 func (e *Offers) pricedItems(p *catalog.Project, items []wire.OrderItem, currency string) []wire.OrderItem {
 	v := e.core.Catalog.View()
 	if !e.hasProducts(v, p.Ordinal) {
 		return items
 	}
-	items = slices.Clone(e.withIDs(p, items)) // the request stays as it is
+	items = slices.Clone(e.withIDs(p, items)) // do not modify the request
 	for i := range items {
 		g := e.goodsOfLine(v, p.Ordinal, &items[i])
 		g.fillPrice(p, &items[i], currency)
@@ -97,8 +98,8 @@ func (e *Offers) pricedItems(p *catalog.Project, items []wire.OrderItem, currenc
 	return items
 }
 
-// withIDs gives lines that name a known product only inside of product or sku its ids: else they are not the same as those of
-// a redemption.
+// withIDs sets the IDs of lines that name a catalog product only in product or sku, so that they
+// match a redemption's lines.
 func (e *Offers) withIDs(p *catalog.Project, items []wire.OrderItem) []wire.OrderItem {
 	v := e.core.Catalog.View()
 	if !e.hasProducts(v, p.Ordinal) {
@@ -114,20 +115,20 @@ func (e *Offers) withIDs(p *catalog.Project, items []wire.OrderItem) []wire.Orde
 	return items
 }
 
-// atPricesOf gives lines that say no price the one that they had in the order: a sale is not repriced by sending it again.
-// Until it is sold, that holds for gift cards alone, which would be other cards at another price.
+// atPricesOf gives unpriced lines their previous price, so that resending a sale does not reprice
+// it. Before the sale this applies only to gift cards, whose price is their value.
 func (e *Offers) atPricesOf(p *catalog.Project, items, before []wire.OrderItem, isSold bool) []wire.OrderItem {
 	v := e.core.Catalog.View()
 	if len(before) == 0 || !e.hasProducts(v, p.Ordinal) {
 		return items
 	}
-	items = slices.Clone(items) // the request stays as it is
+	items = slices.Clone(items) // do not modify the request
 	for i := range items {
 		g, it := e.goodsOfLine(v, p.Ordinal, &items[i]), toItem(&items[i])
 		if it.HasPrice || it.HasAmount || g.Product == nil || !g.isCard() && (!isSold || EvaluationOf(p) < wire.EvaluationOfGoods) {
 			continue
 		}
-		for k := range before { // the line at the same place first
+		for k := range before { // try the same position first
 			had := &before[(i+k)%len(before)]
 			if was, of := toItem(had), e.goodsOfLine(v, p.Ordinal, had); was.HasPrice && of.Product == g.Product && of.Sku == g.Sku {
 				items[i].Price = wire.Some(was.Price)
@@ -138,7 +139,8 @@ func (e *Offers) atPricesOf(p *catalog.Project, items, before []wire.OrderItem, 
 	return items
 }
 
-// checkPriced refuses lines of products that have a price, but none in the currency of the order: it would cost nothing.
+// checkPriced rejects a line whose product has a price, but not in the order's currency. It would
+// otherwise be free.
 func (e *Offers) checkPriced(c *core.Call, p *catalog.Project, items []wire.OrderItem, currency string) error {
 	for i := range items {
 		it := toItem(&items[i])
@@ -163,7 +165,7 @@ func (e *Offers) goodsOfLine(v catalog.View, project uint32, said *wire.OrderIte
 	return g
 }
 
-// FindGoods finds a product, its SKU, or both, by what a line says of them.
+// FindGoods looks up a line's product and SKU.
 func (e *Offers) FindGoods(v catalog.View, project uint32, product, sku, source, object string) (g goods) {
 	find := func(kind catalog.DocumentKind, ref string) *catalog.Document {
 		if ref == "" {
@@ -185,7 +187,7 @@ func (e *Offers) FindGoods(v catalog.View, project uint32, product, sku, source,
 	return e.readGoods(g)
 }
 
-// readGoods reads what is stored of them. What cannot be read is not there.
+// readGoods decodes g's documents, treating unreadable ones as absent.
 func (e *Offers) readGoods(g goods) goods {
 	var ok bool
 	if g.of, ok = e.goods.Of(g.Product); !ok {
@@ -213,22 +215,22 @@ func (k *knownLine) In(collection string) promo.Answer {
 	}
 	if k.ev.ofGoods && set.filter != nil {
 		if !k.isGoods() {
-			return promo.No // "all that is not on sale" means no shipping
+			return promo.No // a filter such as "not on sale" must not match shipping
 		}
 		return promo.AnswerOf(k.ev.E.meetsFilter(k.ev.project, set.filter, k.ev.Now, k.field))
 	}
 	return promo.AnswerOf(k.ev.E.inSet(k.ev.project, set, &k.goods, k.ev.Now))
 }
 
-// isGoods reports a line that is neither shipping, nor a fee, nor a gift card.
+// isGoods excludes shipping, fees and gift cards.
 func (k *knownLine) isGoods() bool {
 	it := toItem(k.said)
 	it.Role = k.role(roleOf(k.ev.project, &it))
 	return it.IsGoods()
 }
 
-// role is what a line is by its product, where what it says itself makes it goods: a till names a product by Scrip's id, and
-// the project by the shop's.
+// role refines a line's role by its product, since a register may send Scrip's ID where the project
+// lists the source ID.
 func (k *knownLine) role(said promo.Role) promo.Role {
 	switch {
 	case k.isCard():
@@ -246,8 +248,8 @@ func (k *knownLine) role(said promo.Role) promo.Role {
 	return roleOf(k.ev.project, &known)
 }
 
-// field is what a filter asks of a line: its own metadata go before those of the product, and a product that is not
-// known here is as the line says.
+// field returns a field for a filter. Line metadata overrides the product's, and an unknown product
+// is described by the line.
 func (k *knownLine) field(name string) []byte {
 	it := k.said
 	if key, ok := strings.CutPrefix(name, metadataField); ok {
@@ -275,8 +277,8 @@ func (k *knownLine) field(name string) []byte {
 	return nil
 }
 
-// inSet reports whether a product or a SKU is in a collection. A list that has a product has
-// all its SKUs; a filter asks what was bought.
+// inSet reports whether a product or SKU is in a collection. A listed product includes its SKUs; a
+// filter tests the item itself.
 func (e *Offers) inSet(p *catalog.Project, set *memberSet, g *goods, now int64) bool {
 	if g.Product == nil && g.Sku == nil {
 		return false
@@ -296,8 +298,8 @@ func (k *knownLine) Is(sku bool, id string) bool {
 	return d != nil && (d.ID == id || d.Key == id)
 }
 
-// inCollection reports whether what a line of the order is of is in a collection, which is
-// named by its id or name. It is not known where there is no such collection.
+// inCollection tests a line against a collection, named by ID or name. known is false if that does
+// not exist.
 func (ev *Evaluation) inCollection(collection string, line int) (in, known bool) {
 	it := &ev.cart.order.Items[line]
 	if it.Known == nil {
@@ -308,8 +310,8 @@ func (ev *Evaluation) inCollection(collection string, line int) (in, known bool)
 	return a == promo.Yes, a != promo.Unknown
 }
 
-// isCollection reports whether a text that may name anything names a collection, or one that was
-// deleted: products and SKUs go before.
+// isCollection reports whether text names a current or former collection. Products and SKUs take
+// precedence.
 func (in *input) isCollection(text string) bool {
 	is := func(kind catalog.DocumentKind) bool {
 		_, ok := in.View.DocumentByRef(in.project.Ordinal, kind, text)
@@ -318,7 +320,6 @@ func (in *input) isCollection(text string) bool {
 	return in.View.HasDocuments() && (is(catalog.DocumentCollection) || is(catalog.DocumentFormer)) && !is(catalog.DocumentProduct) && !is(catalog.DocumentSKU)
 }
 
-// productOf returns what is known of the product or SKU of a line.
 func (ev *Evaluation) productOf(line int) (metadata wire.Raw, price int64, priced bool) {
 	if len(ev.lines) == 0 {
 		return nil, 0, false
@@ -328,8 +329,8 @@ func (ev *Evaluation) productOf(line int) (metadata wire.Raw, price int64, price
 	return k.metadata(), price, priced
 }
 
-// inSegment reports whether the customer of the request is in a segment, which is named by its
-// id or name. It is not known of nobody, nor where there is no such segment.
+// inSegment tests the request's customer against a segment, named by ID or name. known is false if
+// either is missing.
 func (in *input) inSegment(segment string) (member, known bool) {
 	d, ok := in.View.DocumentByRef(in.project.Ordinal, catalog.DocumentSegment, segment)
 	if !ok {
@@ -342,7 +343,7 @@ func (in *input) inSegment(segment string) (member, known bool) {
 	return in.E.inSegment(in.View, in.project, d, who, in.customer.guests)
 }
 
-// inSegment asks for one customer. guests are others who turn out to be the same.
+// inSegment tests one customer, including guests about to be merged.
 func (e *Offers) inSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, who *profile, guests []coupon.ID) (in, known bool) {
 	set, ok := e.sets.of(v, segment)
 	if !ok {
@@ -363,7 +364,7 @@ func (e *Offers) inSegment(v catalog.View, p *catalog.Project, segment *catalog.
 	return e.meetsFilter(p, set.filter, who.now, facts.field), true
 }
 
-// IsMember looks for a customer under every id that leads to the same person.
+// isMember tests all of a customer's merged IDs.
 func (e *Offers) isMember(list members, id coupon.ID) bool {
 	if list.has(CustomerNumber(id)) {
 		return true
@@ -376,7 +377,7 @@ func (e *Offers) isMember(list members, id coupon.ID) bool {
 	return false
 }
 
-// summaryOf counts what a customer did, as far as it is counted by now.
+// summaryOf returns a customer's summary from the views, which may lag.
 func (e *Offers) summaryOf(p *catalog.Project, id coupon.ID) (wire.Raw, bool) {
 	var out wire.CustomerAnswer
 	if id != (coupon.ID{}) {

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// size is how much longer a line may become by fill, as JSON.
+// size bounds the JSON bytes that fill adds to a line.
 func (g *goods) size() (n int) {
 	if g.Product != nil {
 		n += goodsBytes + len(g.of.Metadata) + jsonBytesMax*(len(g.of.Name)+len(g.Product.Key))
@@ -21,13 +21,12 @@ func (g *goods) size() (n int) {
 }
 
 const (
-	// goodsBytes is for ids and the names of fields.
+	// goodsBytes allows for IDs and field names.
 	goodsBytes = 160
 	// jsonBytesMax is the longest form of one byte in a JSON string: \u0000.
 	jsonBytesMax = 6
 )
 
-// fillPrice gives a line without price and amount the price that is known.
 func (g *goods) fillPrice(p *catalog.Project, it *wire.OrderItem, currency string) {
 	said := toItem(it)
 	if price, ok := g.price(p, currency); ok && !said.HasPrice && !said.HasAmount {
@@ -35,7 +34,6 @@ func (g *goods) fillPrice(p *catalog.Project, it *wire.OrderItem, currency strin
 	}
 }
 
-// fill writes into a line what it leaves out of its product and its SKU.
 func (g *goods) fill(it *wire.OrderItem) {
 	g.fillIDs(it)
 	if g.Product != nil {
@@ -64,8 +62,8 @@ func fillGoods(to *wire.ItemProduct, d *catalog.Document, metadata wire.Raw) {
 	}
 }
 
-// knownUnits returns a discount that gives units, with ids, name and price of what is known of
-// them. What the discount says itself goes before.
+// knownUnits completes a unit discount with IDs, names and prices from the catalog. Its own values
+// take precedence.
 func (e *Offers) knownUnits(v catalog.View, project uint32, d *promo.Discount) *promo.Discount {
 	products := e.hasProducts(v, project)
 	full := *d

@@ -9,27 +9,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What PARTIAL and the project's rules leave out of an order is a part of the answer,
-// and so of the record: a retry must say the same when it would be decided otherwise
-// (P3).
+// Codes omitted by PARTIAL or the stacking rules are stored in the record, so that a retry returns
+// the same response (P3).
 
-// leftOut is one code that was not applied, as the journal keeps it.
+// leftOut is the stored form of a code that was not applied.
 type leftOut struct {
 	ID string `json:"id"`
-	// Object is what it is; none for a voucher.
+	// Object is empty for a voucher.
 	Object string `json:"object,omitempty"`
-	// Key is that of the refusal, or one of the wire.Skip keys.
+	// Key is the decline key or a wire.Skip key.
 	Key     string `json:"key"`
 	Details string `json:"details,omitempty"`
 	Field   string `json:"field,omitempty"`
 	Scope   string `json:"scope,omitempty"`
 	Period  string `json:"period,omitempty"`
 	Measure string `json:"measure,omitempty"`
-	Rule    string `json:"rule,omitempty"` // the validation rule that refused
+	Rule    string `json:"rule,omitempty"` // the validation rule that failed
 	RuleKey string `json:"rule_key,omitempty"`
 }
 
-// appendLeftOut appends to the details which codes were left out, in the order of the request.
+// appendLeftOut appends the omitted codes to details in request order.
 func (ev *Evaluation) appendLeftOut(details []byte) []byte {
 	var list []leftOut
 	for i := range ev.Parts {

@@ -10,19 +10,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// LiabilityQuery asks what is owed on gift cards. An empty Campaign is the whole
-// project.
+// LiabilityQuery selects a gift card liability report. An empty Campaign means the whole project.
 type LiabilityQuery struct {
-	Campaign string // name or id
-	// From and To are the interval whose movements are summed up: [From, To). Without
-	// From it begins with the first card, without To it ends now.
+	Campaign string // name or ID
+	// From and To bound the interval [From, To). They default to the first card and the present.
 	From, To wire.Time
 }
 
-// Liability says what was owed on gift cards at two instants and what moved between
-// them. Up to an instant that is past the answer is final: the same question gets the
-// same answer for ever. Without one it has everything that was acknowledged before the
-// call.
+// Liability reports the opening and closing gift card liability and the movements in between. A
+// report that ends in the past is final. An open-ended one includes every write acknowledged before
+// the call.
 func (e *Offers) Liability(ctx context.Context, c core.Call, q LiabilityQuery) (*wire.Liability, error) {
 	_, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -56,7 +53,7 @@ func (e *Offers) Liability(ctx context.Context, c core.Call, q LiabilityQuery) (
 	for i := range found {
 		l := &found[i]
 		if l.Currency == coupon.Points.Numeric() {
-			continue // no money is owed on loyalty cards
+			continue // points are not a monetary liability
 		}
 		out.Add(&wire.OriginLiability{Origin: originNames[l.Origin], CurrencyLiability: wire.CurrencyLiability{
 			Currency: coupon.Currency(l.Currency).String(), Opening: l.Opening, Issued: l.Issued, Added: l.Added, Removed: l.Removed,
@@ -67,20 +64,17 @@ func (e *Offers) Liability(ctx context.Context, c core.Call, q LiabilityQuery) (
 	return out, nil
 }
 
-// originNames are the words for where a card's money came from.
 var originNames = [...]string{shard.OriginSold: wire.OriginSold, shard.OriginGiven: wire.OriginGiven,
 	shard.OriginGoodwill: wire.OriginGoodwill, shard.OriginBrought: wire.OriginBrought}
 
-// passed returns when the views have all that a shard stamped before an instant, or all
-// that was acknowledged before the call where the instant is 0 or still to come. It
-// returns the instant before which nothing is missing and nothing can come any more.
+// passed waits until the views have a shard's records up to until or, if that is 0 or in the
+// future, all acknowledged ones. It returns the time before which they are complete and final.
 func (e *Offers) passed(ctx context.Context, c *core.Call, g *core.ShardGroup, until int64) (complete int64, err error) {
 	past := until != 0 && until <= e.core.Clock.UnixMilli()
 	seq, stamp := e.Views.Watermark(g.Index)
 	if complete = stamp; !past || stamp < until {
-		// An entry of now moves time on, and was proposed after the call began: it stands for
-		// a read index. A node that may change nothing asks for one, and says how far time
-		// has come.
+		// A tick advances replicated time and doubles as a read index. A node that cannot write
+		// uses a real read index.
 		if (!past || g.State.Now() < until) && e.Tick(ctx, c, g) != nil {
 			if _, err := g.Log.ReadIndex(ctx); err != nil {
 				return 0, core.Replication(c, err)
@@ -95,13 +89,12 @@ func (e *Offers) passed(ctx context.Context, c *core.Call, g *core.ShardGroup, u
 	return complete, nil
 }
 
-// Tick moves a shard's replicated time up to the clock, by an entry that changes
-// nothing else.
+// Tick advances a shard's replicated time to the clock with a no-op entry.
 func (e *Offers) Tick(ctx context.Context, c *core.Call, g *core.ShardGroup) error {
 	if err := e.core.MayChange(c); err != nil {
 		return err
 	}
-	q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // raises nothing
+	q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // no-op
 	cmd := shard.AppendFence(e.core.Command(c, shard.KindFence, core.FirstSlot(g.Index, len(e.core.Shards)), core.Identity{}, 0), &q)
 	if _, err := e.core.Propose(ctx, g, cmd); err != nil {
 		return core.Replication(c, err)

@@ -16,31 +16,32 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OwedCardsQuery asks for the gift cards that had money at an instant.
+// OwedCardsQuery selects the gift cards that had a balance at a given time.
 type OwedCardsQuery struct {
-	Campaign string    // name or id; empty is the whole project
-	To       wire.Time // of which nothing is in the answer; without it, now
-	// Mask makes of a code what its reader may see; nil leaves it whole.
+	Campaign string    // name or ID; empty for the whole project
+	To       wire.Time // exclusive; defaults to the present
+	// Mask redacts each code; nil shows it in full.
 	Mask func(code string) string
-	// Cursor and Limit are for a page. A file has all cards.
+	// Cursor and Limit paginate the list. The CSV export ignores them.
 	Cursor string
 	Limit  int
 }
 
-// owedStepsMax bounds the work for one page where most cards are empty. Then it has fewer cards than were asked for, and a cursor.
+// owedStepsMax bounds the work per page. If most cards are empty, a page may be short and still
+// have a cursor.
 const owedStepsMax = 200
 
-// owedCards reads cards step by step.
 type owedCards struct {
 	e    *Offers
 	c    *core.Call
 	q    views.OwedQuery
 	mask func(string) string
-	of   string // the id of the campaign or the project
+	of   string // campaign or project ID
 	more bool
 }
 
-// OwedCards lists the cards that had money at an instant, the newest first. All pages together sum up to the closing of Liability.
+// OwedCards lists the cards that had a balance, newest first. They add up to Liability's closing
+// balance.
 func (e *Offers) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery) (*wire.OwedCards, error) {
 	o, err := e.beginOwed(ctx, &c, &q)
 	if err != nil {
@@ -67,7 +68,7 @@ func (e *Offers) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery) (
 	return out, nil
 }
 
-// OwedCardsCSV streams all of these cards. Its memory is that of one step, however many they are.
+// OwedCardsCSV streams the same cards in constant memory.
 func (e *Offers) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQuery, w io.Writer) error {
 	o, err := e.beginOwed(ctx, &c, &q)
 	if err != nil {
@@ -93,12 +94,12 @@ func (e *Offers) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQuery
 }
 
 func owedCells(k *wire.OwedCard) []string {
-	in, _ := coupon.ParseCurrency(k.Currency) // it was written from one
+	in, _ := coupon.ParseCurrency(k.Currency) // always valid
 	return []string{wire.GuardedText(k.Code), k.VoucherID, wire.GuardedText(k.Campaign), k.Origin, k.CreatedAt.String(), k.ExpirationDate.String(),
 		k.Currency, in.Decimal(k.Owed)}
 }
 
-// beginOwed waits until nothing before the instant is missing. An instant that is still to come stands for this one.
+// beginOwed waits until the views are complete up to q.To, capped at the present.
 func (e *Offers) beginOwed(ctx context.Context, c *core.Call, q *OwedCardsQuery) (*owedCards, error) {
 	_, p, err := e.BeginList(ctx, c)
 	if err != nil {
@@ -125,7 +126,7 @@ func (e *Offers) beginOwed(ctx context.Context, c *core.Call, q *OwedCardsQuery)
 	return o, nil
 }
 
-// next looks at so many cards at most, and appends those that had money.
+// next scans a bounded number of cards and appends those that had a balance.
 func (o *owedCards) next(ctx context.Context, out []wire.OwedCard, most int) ([]wire.OwedCard, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, core.Fail(o.c, wire.KeyUnavailable, err.Error())

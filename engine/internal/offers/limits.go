@@ -15,23 +15,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The limits of a campaign become takes of meters, which the shard counts without
-// knowing what they mean: a meter's name says of which campaign and which limit it is,
-// in which period, and who or what is limited. The number is not in the name, so a limit
-// that is raised counts on.
+// Campaign limits become usage of counters that are opaque to the shard. A counter's key covers the
+// campaign, limit, period and subject but not the maximum, so raising a limit preserves its usage.
 
-// limit is one limit of a campaign, in the period of the request.
+// limit is a campaign limit in the request's period.
 type limit struct {
 	*catalog.Limit
 	within promo.Interval
-	// date is the same day, week or month by the clocks of UTC. It names the period, so
-	// that a campaign which moves to another time zone goes on counting: to begin anew
-	// would be to give the budget of a month twice. Only what nobody has taken of since
-	// may be forgotten at the end that the period had before.
+	// date is the same calendar period in UTC. It keys the counter, so that a change of time zone
+	// does not reset a budget. Only a counter unused since that change may expire at the period's
+	// old end.
 	date promo.Interval
 }
 
-// LimitAt is a limit in the period of an instant.
+// LimitAt binds a limit to the period that contains at.
 func LimitAt(l *catalog.Limit, at int64, zone *time.Location) *limit {
 	p := promo.Period(l.Period)
 	within, _ := p.At(at, zone)
@@ -43,11 +40,11 @@ func LimitAt(l *catalog.Limit, at int64, zone *time.Location) *limit {
 	return &limit{Limit: l, within: within, date: date}
 }
 
-// scopes and measures translate the words of a campaign into the shard's.
+// scopes and measures map API names to shard values.
 var scopes = map[string]shard.Scope{
 	wire.ScopePerCode: shard.ScopeCode, wire.ScopePerCampaign: shard.ScopeCampaign, wire.ScopePerIdentifier: shard.ScopeIdentifier,
 	wire.ScopePerCustomerPerCode: shard.ScopeCustomer, wire.ScopePerCustomerPerCampaign: shard.ScopeCustomerCampaign,
-	wire.ScopePerBranch: shard.ScopeIdentifier, // to the shard a branch is one more value that is counted by
+	wire.ScopePerBranch: shard.ScopeIdentifier, // the shard treats a store as an identifier
 }
 
 var measures = map[string]shard.Measure{
@@ -55,8 +52,7 @@ var measures = map[string]shard.Measure{
 	wire.MeasureGiftAmount: shard.MeasureCredits, wire.MeasureOrderAmount: shard.MeasureOrder,
 }
 
-// readLimits finds the limits that a use of the code meets, and how much of them is
-// taken.
+// readLimits loads the limits that apply to a code, and their usage.
 func (ld *loader) readLimits(p *redeemable) {
 	p.limits, p.takes, p.meters, p.reserved, p.lacks = p.limits[:0], p.takes[:0], p.meters[:0], p.reserved[:0], ""
 	if p.elsewhere = p.there && ld.isElsewhere(p); !p.there {
@@ -105,8 +101,7 @@ func (ld *loader) addLimit(p *redeemable, l *limit, subject string) {
 	ld.findReserved(p, len(p.limits)-1, subject)
 }
 
-// lookTakes reads the meters of takes. Guests who turn out to be the customer count as the
-// customer.
+// lookTakes reads the counters, adding the usage of guests about to be merged.
 func (ld *loader) lookTakes(meters []shard.MeterView, campaign uint32, takes []shard.Take) []shard.MeterView {
 	state, customer := ld.group.State, &ld.customer
 	meters = state.LookTakes(meters, campaign, takes, customer.ID, ld.session.name)
@@ -121,16 +116,16 @@ func (ld *loader) lookTakes(meters []shard.MeterView, campaign uint32, takes []s
 	return meters
 }
 
-// TakeOf is what a use of the code takes of the limit. subject is the value of its
-// identifier, if it has one.
+// TakeOf describes how a redemption of the code consumes l. subject is the identifier value, if
+// any.
 func (e *Offers) TakeOf(l *limit, v *shard.CodeView, subject string) shard.Take {
 	return shard.Take{Meter: e.meterOf(l, v, subject), Measure: measures[l.Measure], Scope: scopes[l.Scope],
 		ByCustomer: l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign,
 		Limit:      l.Most, Until: l.within.Until}
 }
 
-// meterOf names what the limit counts on. For all time a campaign's own counters do,
-// which know what was before the limit; they have no sum of orders.
+// meterOf returns the key of a limit's counter. Zero selects the campaign's lifetime counters,
+// which include usage from before the limit but no order amounts.
 func (e *Offers) meterOf(l *limit, v *shard.CodeView, subject string) coupon.Hash {
 	if l.Scope == wire.ScopePerCampaign && l.Period == "" && l.Measure != wire.MeasureOrderAmount {
 		return coupon.Hash{}
@@ -143,23 +138,24 @@ func (e *Offers) meterOf(l *limit, v *shard.CodeView, subject string) coupon.Has
 		return e.core.Secret.KeyHash(b)
 	}
 	b = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint16(b, v.Slot), v.Ordinal)
-	return e.core.Secret.KeyHash(b).In(v.Slot) // it lives with its code
+	return e.core.Secret.KeyHash(b).In(v.Slot) // colocated with its code
 }
 
-// LimitsUsed shows how much is taken of a campaign's limits that count all of its codes.
-// A day, week or month is that of replicated time, in which the next redemption counts.
+// LimitsUsed reports the usage of campaign-wide limits. Periods follow replicated time, like the
+// next redemption.
 func (e *Offers) LimitsUsed(ctx context.Context, call *core.Call, p *catalog.Project, c *catalog.Campaign) (out []wire.LimitUsage) {
 	g, zone := e.core.Shards[0], e.ZoneOf(p, c)
 	e.passPeriods(ctx, call, g, c, zone)
 	for i := range c.Limits {
-		if l := LimitAt(&c.Limits[i], g.State.Now(), zone); l.Scope == wire.ScopePerCampaign { // one shard has them
+		// these require a single shard
+		if l := LimitAt(&c.Limits[i], g.State.Now(), zone); l.Scope == wire.ScopePerCampaign {
 			out = append(out, e.usageOf(c, l, ""))
 		}
 	}
 	return out
 }
 
-// passPeriods moves replicated time on if nothing has happened since the period of a limit ended.
+// passPeriods advances replicated time if the log has been idle since a limit's period ended.
 func (e *Offers) passPeriods(ctx context.Context, call *core.Call, g *core.ShardGroup, c *catalog.Campaign, zone *time.Location) {
 	for i := range c.Limits {
 		if LimitAt(&c.Limits[i], g.State.Now(), zone).within.Until <= e.core.Clock.UnixMilli() {
@@ -169,8 +165,7 @@ func (e *Offers) passPeriods(ctx context.Context, call *core.Call, g *core.Shard
 	}
 }
 
-// refusalOf turns what the shard says of one code into the answer, which names the code
-// and the limit.
+// refusalOf converts a failed check to an error that names the code and limit.
 func (ev *Evaluation) refusalOf(p *part, c *shard.Check) *wire.Error {
 	e := ev.refusalOfCode(p, c)
 	switch {
@@ -203,7 +198,7 @@ func (ev *Evaluation) refusalOf(p *part, c *shard.Check) *wire.Error {
 	return e
 }
 
-// takenWords says of which limit so much is taken: a campaign has up to eight.
+// takenWords identifies a limit in a decline message.
 func takenWords(l *limit) (text string) {
 	if text = " used"; l.Measure == wire.MeasureRedemptions {
 		text = " redemptions used"

@@ -13,46 +13,44 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A screen on the wall shows a sale as it goes, and ten people may look at it. While somebody does,
-// this node follows the campaign once for all of them. It remembers the last minutes: a screen that
-// was away has them as soon as it is back.
+// A node polls each watched campaign once for all live dashboards, and retains recent data for
+// viewers that reconnect.
 
 const (
-	// liveEvery: a screen that asks as often is late by a second at most.
+	// liveEvery keeps a dashboard that polls at the same rate within a second of the data.
 	liveEvery = 500 * time.Millisecond
-	// liveSeconds is how much the chart shows.
+	// liveSeconds is the span of the chart.
 	liveSeconds = 120
-	// livePatience is how long a campaign is followed after the last question.
+	// livePatience is how long polling continues after the last request.
 	livePatience = 5 * time.Minute
-	// liveMax bounds the campaigns that a node follows.
+	// liveMax bounds the watched campaigns per node.
 	liveMax = 50
 )
 
-// liveViews are the campaigns that somebody looks at, by their ordinals.
+// liveViews holds the watched campaigns by ordinal.
 type liveViews struct {
 	mu sync.Mutex
 	of map[uint32]*liveView // guarded by mu
 }
 
-// liveView follows one campaign.
 type liveView struct {
 	campaign uint32
-	asked    atomic.Int64  // when somebody looked, unix ms
-	ready    chan struct{} // closed when there is something to show
+	asked    atomic.Int64  // Unix milliseconds
+	ready    chan struct{} // closed after the first snapshot
 	shown    atomic.Pointer[wire.CampaignLive]
 	heard    atomic.Pointer[heard]
 }
 
-// heard is what all nodes say of a sale.
+// heard aggregates the declines and latency of all nodes.
 type heard struct {
 	refused *refusals.Counts
 	missing []string
 	within  time.Duration
 }
 
-// CampaignLive shows a campaign as it goes, with the last minutes by second.
+// CampaignLive returns a campaign's live totals and recent per-second rates.
 func (e *Offers) CampaignLive(ctx context.Context, c core.Call, ref string) (*wire.CampaignLive, error) {
-	c.Stale = true // what a screen shows while no node leads is old, and says so
+	c.Stale = true // serve stale data while there is no leader
 	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
@@ -71,7 +69,8 @@ func (e *Offers) CampaignLive(ctx context.Context, c core.Call, ref string) (*wi
 	}
 }
 
-// watch returns what follows a campaign, and begins to if nothing does. Nil: there are too many.
+// watch returns a campaign's live view, starting it if necessary. It returns nil if there are too
+// many.
 func (e *Offers) watch(campaign *catalog.Campaign) *liveView {
 	e.liveViews.mu.Lock()
 	defer e.liveViews.mu.Unlock()
@@ -94,7 +93,7 @@ func (e *Offers) watch(campaign *catalog.Campaign) *liveView {
 	return l
 }
 
-// leave ends a campaign that nobody has looked at for a while, or one that is gone.
+// leave removes the view if it is idle or its campaign is gone.
 func (e *Offers) leave(l *liveView, gone bool) bool {
 	e.liveViews.mu.Lock()
 	defer e.liveViews.mu.Unlock()
@@ -105,8 +104,8 @@ func (e *Offers) leave(l *liveView, gone bool) bool {
 	return true
 }
 
-// showLive looks at a campaign until nobody else does. What other nodes say is heard beside it: one
-// that does not answer makes nothing late.
+// showLive refreshes a view until it is idle. Other nodes are polled concurrently, so a slow one
+// causes no delay.
 func (e *Offers) showLive(ctx context.Context, c core.Call, l *liveView) {
 	ctx, end := context.WithCancel(ctx)
 	var hearing sync.WaitGroup
@@ -140,7 +139,7 @@ func (e *Offers) showLive(ctx context.Context, c core.Call, l *liveView) {
 	}
 }
 
-// liveNow is nil as long as the views are being built.
+// liveNow returns nil while the views are being built.
 func (e *Offers) liveNow(ctx context.Context, c core.Call, campaign *catalog.Campaign, l *liveView, seconds *pace) *wire.CampaignLive {
 	summary, err := e.CampaignSummary(ctx, c, campaign.ID)
 	if err != nil {
@@ -150,7 +149,7 @@ func (e *Offers) liveNow(ctx context.Context, c core.Call, campaign *catalog.Cam
 	if err != nil {
 		return nil
 	}
-	var stand int64 // of now: during a sale the views are a second behind
+	var stand int64 // from the shards, since views lag under load
 	for _, g := range e.core.Shards {
 		info, _ := g.State.Campaign(campaign.Ordinal)
 		stand += info.Redeemed - info.RolledBack
@@ -173,22 +172,21 @@ func (e *Offers) liveNow(ctx context.Context, c core.Call, campaign *catalog.Cam
 	return out
 }
 
-// pace knows how much happened in each of the last seconds.
+// pace holds recent per-second counts.
 type pace struct {
-	at                int64 // of the last look, unix ms
-	redeemed, refused int64 // until then
+	at                int64 // last sample, Unix milliseconds
+	redeemed, refused int64 // totals at that time
 	seconds           []wire.LiveSecond
 }
 
-// ever is how many redemptions were made, as the summary counts them: an order that changes gives its use back and takes it
-// again, and that is no other one. stand is how many stand by now. What the summary does not know yet of rollbacks is missing
-// until it does, so the figure never falls.
+// ever estimates the summary's redemption count from the number of active redemptions, so order
+// changes do not count twice. The result may lag behind rollbacks but never decreases.
 func (p *pace) ever(known *wire.CampaignRedemptionCount, stand int64) int64 {
 	return max(p.redeemed, known.Succeeded, known.RolledBack+stand)
 }
 
-// add notes how much there is by now. What came since the last look belongs to the second in which
-// most of that time lies. The last second is still going on.
+// add records new totals, attributing the increase to the second at the midpoint since the last
+// sample. The last second is incomplete.
 func (p *pace) add(now, redeemed, refused int64) []wire.LiveSecond {
 	if p.at == 0 {
 		p.at, p.redeemed, p.refused = now, redeemed, refused
@@ -208,5 +206,5 @@ func (p *pace) add(now, redeemed, refused int64) []wire.LiveSecond {
 	last.Refused += max(0, refused-p.refused)
 	p.at, p.redeemed, p.refused = now, redeemed, refused
 	p.seconds = slices.Delete(p.seconds, 0, max(0, len(p.seconds)-liveSeconds))
-	return slices.Clone(p.seconds) // the last one still changes here, and not in an answer
+	return slices.Clone(p.seconds) // the last element is still being updated
 }

@@ -13,11 +13,10 @@ import (
 	"github.com/scrip-engine/scrip/refusals"
 )
 
-// withinOver is for how long the time of redemptions is summed up, in looks: some ten seconds.
+// withinOver is the latency window in samples, about ten seconds.
 const withinOver = 20
 
-// nodePace is how many redemptions a node has written down within each of StageBuckets, since it
-// started.
+// nodePace is a node's cumulative commit latency histogram over stageBuckets.
 type nodePace struct{ Within []uint64 }
 
 func (e *Offers) paceHere(*struct{}) (*nodePace, error) {
@@ -36,7 +35,7 @@ func (e *Offers) paceHere(*struct{}) (*nodePace, error) {
 	return out, nil
 }
 
-// hearNodes asks all nodes what they have refused, and how long redemptions take.
+// hearNodes collects declines and latency from all nodes until ctx is done.
 func (e *Offers) hearNodes(ctx context.Context, project uint32, l *liveView, first chan struct{}) {
 	q := &refusals.CountQuery{Project: project, Campaign: l.campaign, ByCampaign: true, ByCause: true}
 	var sums [][]uint64
@@ -78,8 +77,8 @@ func (e *Offers) paceOfAll(ctx context.Context) []uint64 {
 	return sum
 }
 
-// within99 is the time within which 99 of 100 redemptions were written down between two looks; 0
-// where there were none, or a node has started since.
+// within99 returns the p99 commit latency between two samples, or 0 if there were no commits or a
+// node restarted.
 func within99(before, now []uint64) time.Duration {
 	last := len(now) - 1
 	if now[last] <= before[last] {

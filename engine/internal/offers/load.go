@@ -20,7 +20,7 @@ type loader struct {
 
 	wanted []wire.Redeemable // the request's redeemables, with promotion stacks expanded
 	group  *core.ShardGroup  // owns all codes; nil if none of them can exist
-	at     shard.Spot        // the caller's store and till
+	at     shard.Spot        // the caller's store and register
 	branch string            // the ID of that store
 
 	id      core.Identity // idempotency key and fingerprint
@@ -180,7 +180,7 @@ func (ld *loader) confirm(ctx context.Context) error {
 	return nil
 }
 
-// prove makes what is read from now on as new as the request.
+// prove waits for the read index, so that later reads are at least as recent as the request.
 func (ld *loader) prove(ctx context.Context) error {
 	ld.Confirmed = true
 	if !ld.E.core.IsAlone() {
@@ -197,9 +197,8 @@ func (ld *loader) prove(ctx context.Context) error {
 	return nil
 }
 
-// tick moves replicated time up to the clock. What only the clock calls expired is
-// refused after it and from then on for good, wherever the clock goes (P9): one entry,
-// then the flood is free.
+// tick advances replicated time to the local clock. This makes an expiration final even if the
+// clock moves back (P9), and later declines need no log entry.
 func (ld *loader) tick(ctx context.Context) error {
 	if err := ld.E.Tick(ctx, ld.C, ld.group); err != nil {
 		return err
@@ -208,12 +207,11 @@ func (ld *loader) tick(ctx context.Context) error {
 	return nil
 }
 
-// looksMax is how often everything is read in the hope that nothing is applied meanwhile,
-// before the next entry has to wait for the look.
+// looksMax bounds the optimistic reads before a load blocks the apply loop.
 const looksMax = 8
 
-// look reads codes, limits and sessions, and reports whether all of it is of one state.
-// Before leadership is confirmed nothing is answered from it, and once is enough.
+// look reads codes, limits and sessions, and reports whether they come from a single state. It
+// retries only once leadership is confirmed, because no response relies on an earlier read.
 func (ld *loader) look() (steady bool) {
 	if ld.group == nil {
 		ld.read()
@@ -232,7 +230,7 @@ func (ld *loader) look() (steady bool) {
 	return true
 }
 
-// isOneRead reports that all was read of one code, whose counters are of one state.
+// isOneRead reports whether only one code's counters were read, which is atomic.
 func (ld *loader) isOneRead() bool {
 	return len(ld.Codes) == 1 && len(ld.Codes[0].takes) == 0 && ld.session.name.IsZero()
 }
@@ -242,8 +240,8 @@ func (ld *loader) read() {
 	clock := cmp.Or(ld.simulatedFor(), ld.Now)
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
-		p.Ref.Query.Clock = clock // points end by it
-		// Since the last look the customer may have come into being, or be known by now.
+		p.Ref.Query.Clock = clock // for point expiration
+		// The customer may have been created or resolved since the last read.
 		p.Ref.Query.Customer, p.Ref.Query.Guests = ld.customer.ID, ld.customer.guests
 		p.Ref.Look(p.Look)
 		ld.Now = max(ld.Now, p.Look.Now)
@@ -262,7 +260,7 @@ func (ld *loader) read() {
 	}
 }
 
-// catalogIndex is what the catalog has to have applied for all codes.
+// catalogIndex returns the catalog index that the loaded codes require.
 func (ld *loader) catalogIndex() (need uint64) {
 	for i := range ld.Codes {
 		v := &ld.Codes[i].Look.View
@@ -271,8 +269,9 @@ func (ld *loader) catalogIndex() (need uint64) {
 	return need
 }
 
-// raiseOwed raises the fences of changes that this node follows already, and others may not yet. Without
-// that one node could say that a campaign is off, and another one redeem its code a moment later (P1).
+// raiseOwed raises the fences of catalog changes that this node has applied and others may not
+// have. Otherwise one node could report a campaign as disabled and another then redeem its code
+// (P1).
 func (ld *loader) raiseOwed(ctx context.Context) (raised bool, err error) {
 	if ld.E.core.IsAlone() {
 		return false, nil

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// nameEarned says in an entry of a ledger which order and which rule it comes from.
+// nameEarned adds the originating order and earning rule to a ledger entry.
 func (e *Offers) nameEarned(rec *shard.Record, entry *shard.Earned, out *wire.Transaction) {
 	out.Details.Balance.OperationType = "AUTOMATIC"
 	switch points := rec.Currency == coupon.Points.Numeric(); {
@@ -21,7 +21,8 @@ func (e *Offers) nameEarned(rec *shard.Record, entry *shard.Earned, out *wire.Tr
 	case points:
 		out.Type = wire.PointsRemoval
 	}
-	if order := shard.DetailOf(rec.Details, shard.TagOrderID); order != nil { // else it was an event
+	// absent for a custom event
+	if order := shard.DetailOf(rec.Details, shard.TagOrderID); order != nil {
 		out.Details.Order = &wire.OrderRef{ID: string(order), SourceID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagOrderSource))}
 	}
 	if rule := e.core.Catalog.View().Document(entry.Rule); rule != nil {
@@ -29,31 +30,31 @@ func (e *Offers) nameEarned(rec *shard.Record, entry *shard.Earned, out *wire.Tr
 	}
 }
 
-// EarningContent is what the catalog keeps of an earning rule.
+// EarningContent is a stored earning rule.
 type EarningContent struct {
-	Event    string            `json:"event,omitempty"` // the custom event that it is about; empty: orders
+	Event    string            `json:"event,omitempty"` // custom event name; empty for orders
 	Loyalty  wire.EarnedPoints `json:"loyalty"`
-	Rule     string            `json:"rule,omitempty"` // id of a validation rule
+	Rule     string            `json:"rule,omitempty"` // validation rule ID
 	Banner   string            `json:"banner,omitempty"`
 	Off      bool              `json:"off,omitempty"`
 	Start    int64             `json:"start,omitempty"`
 	End      int64             `json:"end,omitempty"`
 	Metadata wire.Raw          `json:"metadata,omitempty"`
-	// Ends says when the points end; nil: as the program says.
+	// Ends overrides the program's point expiration unless nil.
 	Ends *wire.PointsExpiration `json:"ends,omitempty"`
-	// Schedule says at which times orders earn.
+	// Schedule restricts when orders earn points.
 	Schedule json.RawMessage `json:"schedule,omitempty"`
-	// Wait is for how many days the points are pending.
+	// Wait is the number of days that points stay pending.
 	Wait int64 `json:"wait,omitempty"`
 }
 
-// LedgerLookMax bounds the entries of a card that are looked at for points taken off by hand.
+// LedgerLookMax bounds a scan of a card's ledger.
 const LedgerLookMax = 1000
 
-// EarningCopy is an earning rule as an export of its program has it.
+// EarningCopy is an earning rule in a program export.
 type EarningCopy struct {
 	Earns wire.EarningRuleCreate `json:"earns"`
-	// Rule is the validation rule that it follows, whole, since its id leads nowhere on other servers.
+	// Rule embeds the validation rule, whose ID is meaningless on other servers.
 	Rule *wire.ValidationRuleCreate `json:"rule,omitempty"`
 }
 
@@ -62,13 +63,14 @@ func CopyRule(r *catalog.ValidationRule) *wire.ValidationRuleCreate {
 	return &wire.ValidationRuleCreate{Name: r.Name, Rules: d.Rules, Error: d.Error, ContextType: d.ContextType}
 }
 
-// RewardContent is what the catalog keeps of a reward, and of an assignment the points alone.
+// RewardContent is a stored reward. An assignment stores only Points.
 type RewardContent struct {
-	Name       string                `json:"name,omitempty"`
-	Campaign   string                `json:"campaign,omitempty"` // id
-	Product    string                `json:"product,omitempty"`  // id
-	SKU        string                `json:"sku,omitempty"`      // id
-	Coin       *wire.RewardCoin      `json:"coin,omitempty"`     // what points are worth that pay
+	Name     string `json:"name,omitempty"`
+	Campaign string `json:"campaign,omitempty"` // id
+	Product  string `json:"product,omitempty"`  // id
+	SKU      string `json:"sku,omitempty"`      // id
+	// exchange rate for paying with points
+	Coin       *wire.RewardCoin      `json:"coin,omitempty"`
 	Attributes wire.RewardAttributes `json:"attributes,omitzero"`
 	Metadata   wire.Raw              `json:"metadata,omitempty"`
 	Points     int64                 `json:"points,omitempty"`
@@ -96,10 +98,10 @@ func (e *Offers) RenderReward(v catalog.View, d *catalog.Document) *wire.Reward 
 	return out
 }
 
-// AssignmentKey is the name of an assignment: a reward has one price in a program.
+// AssignmentKey returns an assignment's document key. A reward has one price per program.
 func AssignmentKey(reward, program string) string { return reward + "/" + program }
 
-// IsForGood reports a refusal that stays one.
+// IsForGood reports whether a retry would fail in the same way.
 func IsForGood(err error) bool {
 	var e *wire.Error
 	return errors.As(err, &e) && e.Outcome == wire.NotDone && e.Code < 500 && e.Code != 429 && e.Key != wire.KeyVoucherDisabled

@@ -13,31 +13,31 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// In which tier of its program a card is. That is not stored: it follows from the card's ledger, so it is the same on
-// every node, after a restore, and however late somebody asks about an order.
+// A card's loyalty tier is derived from its ledger instead of stored, so it is the same on every
+// node, after a restore, and for past orders.
 
-// LoyaltyTierContent is what the catalog keeps of a tier.
+// LoyaltyTierContent is a stored loyalty tier.
 type LoyaltyTierContent struct {
 	Name   string          `json:"name"`
 	Points wire.TierPoints `json:"points"`
-	// EarningRules and Rewards are by ids.
+	// EarningRules and Rewards are keyed by ID.
 	EarningRules map[string]wire.TierMapping `json:"earning_rules,omitempty"`
 	Rewards      map[string]wire.TierMapping `json:"rewards,omitempty"`
 	Metadata     wire.Raw                    `json:"metadata,omitempty"`
 }
 
-// LoyaltyTier is a tier as it is read. Nil is no tier, in which all is as the program says.
+// LoyaltyTier is a decoded tier. A nil tier applies the program's defaults.
 type LoyaltyTier struct {
 	*catalog.Document
 	*LoyaltyTierContent
 }
 
-// Has reports points with which a member is in the tier.
+// Has reports whether points is in the tier's range.
 func (t *LoyaltyTierContent) Has(points int64) bool {
 	return t.Points.From.Value <= points && points <= t.Points.To.Or(coupon.IntMax)
 }
 
-// Earns is what a member of the tier gets where a rule gives so many points. Fractions are dropped.
+// Earns applies the tier's mapping to a rule's points, rounding down.
 func (t *LoyaltyTier) Earns(rule *catalog.Document, points int64) int64 {
 	if t == nil || points == 0 {
 		return points
@@ -45,7 +45,7 @@ func (t *LoyaltyTier) Earns(rule *catalog.Document, points int64) int64 {
 	return mapped(t.EarningRules[rule.ID], points)
 }
 
-// Costs is what a member of the tier pays for a reward with a price: a point at least.
+// Costs applies the tier's mapping to a reward's price. A paid reward costs at least one point.
 func (t *LoyaltyTier) Costs(v catalog.View, assignment *catalog.Document, price int64) int64 {
 	reward := v.Document(assignment.Parent)
 	if t == nil || reward == nil || price == 0 {
@@ -65,7 +65,8 @@ func mapped(m wire.TierMapping, points int64) int64 {
 	return points
 }
 
-// mulDiv is a × b ÷ c without its fraction, at most coupon.AmountMax, and whether there was one.
+// mulDiv returns a*b/c, rounded down and capped at coupon.AmountMax, and whether there was a
+// remainder.
 func mulDiv(a, b, c int64) (n int64, fraction bool) {
 	high, low := bits.Mul64(uint64(a), uint64(b))
 	if high >= uint64(c) {
@@ -75,7 +76,7 @@ func mulDiv(a, b, c int64) (n int64, fraction bool) {
 	return int64(min(quotient, coupon.AmountMax)), rest != 0
 }
 
-// TiersOf are those of a program, the highest first.
+// TiersOf returns a program's tiers, highest first.
 func (e *Offers) TiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) {
 	for _, d := range v.DocumentsOfCampaign(program) {
 		if d.Kind != catalog.DocumentLoyaltyTier {
@@ -89,22 +90,23 @@ func (e *Offers) TiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) 
 	return tiers
 }
 
-// tierOfCard is the tier that a card is in now, or with a cause that it was in before that order or event. For a cause the
-// views have to be as far as the log.
+// tierOfCard returns a card's current tier, or its tier just before cause. The latter requires
+// up-to-date views.
 func (e *Offers) tierOfCard(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
 	ladder, err := e.LadderOf(c, v, card, cause)
 	return ladder.After(0), err
 }
 
-// Ladder is where a card stands among the tiers of its program. Nil is that of a program without any.
+// Ladder is a card's position among its program's tiers. It is nil if there are none.
 type Ladder struct {
-	tiers []*LoyaltyTier // the highest first
-	// counts are the points that grow when the member earns, and kept those by which she stays in a tier for a while.
+	tiers []*LoyaltyTier // highest first
+	// counts grows as the member earns. The next field holds earlier totals whose tiers have not
+	// expired.
 	counts int64
 	kept   []int64
 }
 
-// After is the tier of the card once it has earned so many more points.
+// After returns the card's tier after earning more points.
 func (l *Ladder) After(more int64) *LoyaltyTier {
 	if l == nil {
 		return nil
@@ -117,8 +119,8 @@ func (l *Ladder) After(more int64) *LoyaltyTier {
 	return nil
 }
 
-// PriceAhead finds the fewest points that a member who has some must earn for a reward. It returns nil if the price is that of
-// today by then.
+// PriceAhead returns the fewest points that a member must earn to afford a reward, or nil if its
+// price would be unchanged by then.
 func (l *Ladder) PriceAhead(v catalog.View, assignment *catalog.Document, price, has int64) *wire.WalletTierPrice {
 	if l == nil {
 		return nil
@@ -142,7 +144,7 @@ func (l *Ladder) PriceAhead(v catalog.View, assignment *catalog.Document, price,
 	return nil
 }
 
-// LadderOf is where a card stands now, or stood before a cause.
+// LadderOf returns a card's current position, or its position just before cause.
 func (e *Offers) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*Ladder, error) {
 	program := v.Campaign(card.Campaign)
 	if program == nil {
@@ -168,17 +170,17 @@ func (e *Offers) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView, ca
 	return &Ladder{tiers, counts, kept}, nil
 }
 
-// standing is what the ledger of a card says of its tier at an instant.
+// standing holds the ledger totals that determine a card's tier at a given time.
 type standing struct {
 	clock   *tierClock
 	cause   *shard.Record
 	at      int64
 	balance int64
-	kept    []int64         // earlier balances whose tiers have not ended
-	sums    map[int64]int64 // what came in each period whose tier has not ended
+	kept    []int64         // earlier balances whose tiers have not expired
+	sums    map[int64]int64 // points earned per period whose tier has not expired
 }
 
-// points are all by which the card is in a tier: those that count now, and earlier ones.
+// points returns the current and the retained qualifying totals.
 func (s *standing) points() (counts int64, kept []int64) {
 	if s.clock == nil || s.clock.months == 0 {
 		return s.balance, s.kept
@@ -190,7 +192,7 @@ func (s *standing) points() (counts int64, kept []int64) {
 	return s.sums[s.clock.periodOf(s.at)], kept
 }
 
-// readStanding goes back through the newest entries of the ledger, as far as they matter.
+// readStanding scans the ledger backward as far as it affects the tier.
 func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) error {
 	page, err := e.Views.List(views.ListQuery{Kind: views.Transactions, Project: card.Project, Descending: true, Limit: LedgerLookMax,
 		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
@@ -203,10 +205,10 @@ func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) e
 		if ok, err := Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return HistoryError(c, err)
 		}
-		if rec.Kind == shard.KindImport || rec.Kind == shard.KindCreate { // what a card began with it had from the start
+		if rec.Kind == shard.KindImport || rec.Kind == shard.KindCreate { // the initial balance counts from the start
 			break
 		}
-		if i == 0 && s.cause != nil { // the card may be further than the views by now
+		if i == 0 && s.cause != nil { // the card may be ahead of the views
 			s.balance = rec.Balance
 		}
 		switch later, err := e.isLater(&rec, s.cause); {
@@ -222,8 +224,8 @@ func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) e
 	return nil
 }
 
-// isLater reports an entry that a cause cannot count on: its own, and what came after it. Points of an earlier order may
-// have been written later, and count.
+// isLater reports whether entry belongs to cause or follows it. Points of an earlier order do not,
+// even if they were written later.
 func (e *Offers) isLater(entry, cause *shard.Record) (bool, error) {
 	if cause == nil {
 		return false, nil
@@ -238,7 +240,7 @@ func (e *Offers) isLater(entry, cause *shard.Record) (bool, error) {
 	return entry.ID == cause.ID || entry.Ref == cause.ID || MomentOf(cause).IsBefore(entry), nil
 }
 
-// add takes note of an entry, and reports whether older ones may matter.
+// add accumulates an entry and reports whether older ones may matter.
 func (s *standing) add(rec *shard.Record) bool {
 	_, debt := rec.Debt()
 	switch entry, earned := rec.Earned(); {
@@ -256,7 +258,6 @@ func (s *standing) add(rec *shard.Record) bool {
 	return true
 }
 
-// priceByTier has a reward cost what it does for the member.
 func (ld *loader) priceByTier(p *redeemable) error {
 	if p.reward == nil || p.pays() {
 		return nil

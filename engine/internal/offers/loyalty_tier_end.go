@@ -12,12 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// For how long a member keeps a tier: loyalty_tiers_expiration of a program.
+// This file implements a program's loyalty_tiers_expiration.
 
-// monthsOfPeriod are the calendar's periods, which begin with January.
+// monthsOfPeriod holds the lengths of calendar periods, which start in January.
 var monthsOfPeriod = map[string]int{"MONTH": 1, "QUARTER": 3, "HALF_YEAR": 6, "YEAR": 12}
 
-// compileTiersExpiration checks it, and returns what the catalog keeps; nil where it says nothing.
+// compileTiersExpiration validates and encodes w. It returns nil if w is empty.
 func compileTiersExpiration(c *core.Call, isProgram bool, w *wire.TiersExpiration) (json.RawMessage, error) {
 	const field = "loyalty_tiers_expiration"
 	if w == nil || *w == (wire.TiersExpiration{}) {
@@ -70,28 +70,29 @@ func readTiersExpiration(program *catalog.Campaign) *wire.TiersExpiration {
 	return w
 }
 
-// tierClock says until when a tier is kept, by the clocks of its program.
+// tierClock computes tier expiration in the program's time zone.
 type tierClock struct {
 	zone   *time.Location
-	months int // of the period in which points are summed; 0: tiers go by the balance
+	months int // qualification period; 0 if tiers follow the balance
 	end    wire.TierEnd
 	extend *promo.Span
 }
 
-// tierClockOf is nil for a program whose tiers end when the balance drops.
+// tierClockOf returns nil if tiers expire as soon as the balance drops.
 func (e *Offers) tierClockOf(v catalog.View, program *catalog.Campaign) *tierClock {
 	w := readTiersExpiration(program)
 	if w == nil || w.ExpirationDate == nil || cmp.Or(w.ExpirationDate.Type, wire.TierEndsWithDrop) == wire.TierEndsWithDrop {
 		return nil
 	}
 	k := &tierClock{zone: e.ZoneOf(v.Project(program.Project), program), months: monthsOfPeriod[w.QualificationPeriod], end: *w.ExpirationDate}
-	if span, err := promo.ReadSpan("extend", k.end.Extend); err == nil { // else there is none
+	if span, err := promo.ReadSpan("extend", k.end.Extend); err == nil { // otherwise unset
 		k.extend = &span
 	}
 	return k
 }
 
-// until is when a tier ends that a member had by a balance up to an instant, or by points that came then.
+// until returns the expiration of a tier based on a balance held until at, or on points earned
+// then.
 func (k *tierClock) until(at int64) int64 {
 	t := time.UnixMilli(at).In(k.zone)
 	if k.months != 0 {
@@ -103,7 +104,7 @@ func (k *tierClock) until(at int64) int64 {
 	if k.extend != nil {
 		t = k.extend.After(t, 1)
 	}
-	last := t.Add(-time.Millisecond) // an end at midnight belongs to the day before
+	last := t.Add(-time.Millisecond) // midnight belongs to the previous day
 	switch r := k.end.Rounding; {
 	case r == nil:
 	case monthsOfPeriod[r.Type] != 0:
@@ -115,12 +116,11 @@ func (k *tierClock) until(at int64) int64 {
 	return t.UnixMilli()
 }
 
-// periodOf tells the periods apart in which points are summed.
 func (k *tierClock) periodOf(at int64) int64 {
 	return endOfPeriod(time.UnixMilli(at).In(k.zone), k.months).UnixMilli()
 }
 
-// endOfPeriod is the first instant after the period of so many months that t lies in.
+// endOfPeriod returns the start of the period after t's.
 func endOfPeriod(t time.Time, months int) time.Time {
 	first := (int(t.Month())-1)/months*months + 1
 	return time.Date(t.Year(), time.Month(first+months), 1, 0, 0, 0, 0, t.Location())

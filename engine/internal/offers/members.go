@@ -14,26 +14,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A segment of customers and a collection of products are the same thing: a list of members,
-// or a filter that says who belongs to it. A list may be longer than a document, so it stands
-// in documents of its own, which go with the segment or the collection.
+// Segments and product collections share one representation: a member list or a filter. Lists are
+// split across child documents.
 
-// setContent is what the catalog keeps of either; its name is the document's key.
+// setContent is a stored segment or collection. Its name is the document key.
 type setContent struct {
 	Type   string   `json:"type"`
 	Filter wire.Raw `json:"filter,omitempty"`
 }
 
-// members are numbers of customers or of products and SKUs, ascending.
+// members holds customer, product or SKU numbers in ascending order.
 type members []uint64
 
-// membersContent is a part of a list: eight bytes, little endian, for each member.
+// membersContent is a chunk of a list, with 8 little-endian bytes per member.
 type membersContent struct {
 	List []byte `json:"list"`
 }
 
-// membersEach is how many members one document has: written as base64 they fit with room to
-// spare.
+// membersEach fit in one document as base64.
 const membersEach = 1_500
 
 func CustomerNumber(id coupon.ID) uint64 { return uint64(id.Slot)<<48 | id.Seq }
@@ -47,14 +45,13 @@ func (m members) has(n uint64) bool {
 	return found
 }
 
-// memberSet is a segment or a collection as it is asked.
+// memberSet is a decoded segment or collection.
 type memberSet struct {
-	filter  *promo.Filter // nil for a static one
+	filter  *promo.Filter // nil if static
 	members members
 }
 
-// setCache keeps segments and collections as they are asked. A list never changes: there is
-// only another segment.
+// setCache caches decoded sets. Member lists are immutable.
 type setCache struct {
 	core.Decoded[catalog.Document, memberSet]
 }
@@ -62,8 +59,7 @@ type setCache struct {
 // setsDecodedMax bounds the cache: a full list takes 160 KiB.
 const setsDecodedMax = 200
 
-// of returns a segment or a collection. False: a later version wrote it, and it cannot be
-// asked here.
+// of decodes a set. It returns false if a newer version wrote it.
 func (k *setCache) of(v catalog.View, d *catalog.Document) (*memberSet, bool) {
 	return k.Find(d, func() (set memberSet, err error) {
 		var content setContent
@@ -72,7 +68,7 @@ func (k *setCache) of(v catalog.View, d *catalog.Document) (*memberSet, bool) {
 		}
 		if len(content.Filter) > 0 {
 			if set.filter, err = promo.ReadFilter("filter", content.Filter); err == nil {
-				set.filter.Fold("email") // as rules and lists compare it
+				set.filter.Fold("email") // case-insensitive, as in rules and lists
 			}
 			return set, err
 		}
@@ -89,8 +85,7 @@ func (k *setCache) of(v catalog.View, d *catalog.Document) (*memberSet, bool) {
 	})
 }
 
-// createSet stores a segment or a collection, with its members in the same step. The caller
-// has checked the filter.
+// createSet stores a set and its members atomically. The caller must validate the filter.
 func (e *Offers) createSet(ctx context.Context, c *core.Call, k core.DocumentKind, said any, name string, content *setContent, list members) (*catalog.Document, error) {
 	slices.Sort(list)
 	list = slices.Compact(list)
@@ -117,8 +112,7 @@ func (e *Offers) createSet(ctx context.Context, c *core.Call, k core.DocumentKin
 	return e.core.DocumentOf(ctx, c, k, name, &reply, err)
 }
 
-// asksSummary reports whether the filter asks for what customers did, which is counted
-// elsewhere.
+// asksSummary reports whether the filter uses the customer summary, which comes from the views.
 func (s *memberSet) asksSummary() bool {
 	return slices.ContainsFunc(s.filter.Fields(), func(field string) bool { return strings.HasPrefix(field, summaryField) })
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// KnowsMessages makes what FindMessage reads as new as the call.
+// KnowsMessages makes a subsequent FindMessage linearizable.
 func (e *Offers) KnowsMessages(ctx context.Context, c *core.Call) error {
 	for _, g := range e.core.Shards {
 		if _, err := g.Log.ReadIndex(ctx); err != nil {
@@ -19,8 +19,8 @@ func (e *Offers) KnowsMessages(ctx context.Context, c *core.Call) error {
 	return nil
 }
 
-// FindMessage reads the record of a message that was taken, however long ago: in memory, and then in the history, which
-// has everything that memory let go meanwhile.
+// FindMessage reads the record of a processed queue message of any age, from memory or else the
+// history.
 func (e *Offers) FindMessage(c *core.Call, m *core.Message, rec *shard.Record) (bool, error) {
 	for _, slot := range e.slotsOf(m) {
 		g := e.core.ShardOf(slot)
@@ -45,7 +45,7 @@ func (e *Offers) FindMessage(c *core.Call, m *core.Message, rec *shard.Record) (
 	return false, nil
 }
 
-// slotsOf is where the record of a message may lie.
+// slotsOf returns the slots that may hold a message's record.
 func (e *Offers) slotsOf(m *core.Message) []uint16 {
 	slots := e.core.FormerSlots(m.Key.Hi)
 	for _, g := range e.core.Shards {
@@ -54,7 +54,7 @@ func (e *Offers) slotsOf(m *core.Message) []uint16 {
 	return slots
 }
 
-// RememberMessage remembers a message, unless what it has changed did, with the details of its answer.
+// RememberMessage stores a message's result, unless the change that it caused already did.
 func (e *Offers) RememberMessage(ctx context.Context, c *core.Call, m *core.Message, answer []byte) error {
 	var rec shard.Record
 	for _, slot := range e.slotsOf(m) {
@@ -79,7 +79,7 @@ func (e *Offers) RememberMessage(ctx context.Context, c *core.Call, m *core.Mess
 	return nil
 }
 
-// NameOfCode is the same for all ways in which a message may call a code.
+// NameOfCode returns the canonical name of a code: its ID, if it exists.
 func (e *Offers) NameOfCode(c *core.Call, ref string) string {
 	var l shard.Look
 	if r := e.ResolveText(ProjectOf(c, e.core.Catalog.View()), ref, nil); r.Known {
@@ -91,7 +91,7 @@ func (e *Offers) NameOfCode(c *core.Call, ref string) string {
 	return ref
 }
 
-// Concerns finds the name of an order and those of its codes, by its id, its source id, or the id of a redemption on it.
+// Concerns returns an order's name and its codes' IDs. ref is its ID, source ID or a redemption ID.
 func (e *Offers) Concerns(ctx context.Context, c *core.Call, ref string) (order string, codes []string, err error) {
 	o := new(ShopOrder)
 	if id, ok := e.core.Secret.ParseID(coupon.PrefixRedemption, ref); ok {

@@ -9,20 +9,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// metrics counts what the engine answers. Labels come from finite sets: error
-// keys, never codes, campaigns or customers.
+// metrics counts results. Labels are bounded: error keys, never codes, campaigns or customers.
 type metrics struct {
 	succeeded, replayed prometheus.Counter
 	ByKey               map[string]prometheus.Counter
 	rollbacks, returns  prometheus.Counter
 	RulesUnanswered     prometheus.Counter
 	SoldBeyondLimit     prometheus.Counter
-	// Stages of a single redemption. They add up to what Redeem took.
+	// Stages of one redemption, which add up to the duration of Redeem.
 	evaluate, commit, reply prometheus.Observer
 }
 
-// stageBuckets reach from a look into memory to the stall after which the log
-// gives up.
+// stageBuckets range from a memory lookup to the log's timeout.
 var stageBuckets = prometheus.ExponentialBuckets(2e-6, 2, 23)
 
 func newMetrics(reg prometheus.Registerer) *metrics {
@@ -67,8 +65,7 @@ func (m *metrics) redeemed(replayed bool) {
 	m.succeeded.Inc()
 }
 
-// stages observes how long a redemption took until it was decided. One that was
-// refused from memory, or replayed, did not commit.
+// stages records evaluation and commit latency. Local declines and replays have no commit.
 func (m *metrics) stages(r *Redemption, decided time.Time) {
 	m.evaluate.Observe((decided.Sub(r.began) - r.committing).Seconds())
 	if r.committing > 0 {
@@ -76,7 +73,7 @@ func (m *metrics) stages(r *Redemption, decided time.Time) {
 	}
 }
 
-// replied observes how long the answer took to render.
+// replied records rendering latency.
 func (m *metrics) replied(decided time.Time) { m.reply.Observe(time.Since(decided).Seconds()) }
 
 // refused counts an error and returns it.

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
-// Moment is when a record was written, among those of all journals.
+// Moment orders records across journals.
 type Moment struct {
 	stamp int64
 	seq   uint64
@@ -21,7 +21,7 @@ func (m Moment) Compare(o Moment) int {
 	return cmp.Or(cmp.Compare(m.stamp, o.stamp), cmp.Compare(m.seq, o.seq))
 }
 
-// IsBefore reports whether a record was written after the moment. Nothing was after the zero one, which is now.
+// IsBefore reports whether rec was written after m. The zero Moment means the present.
 func (m Moment) IsBefore(rec *shard.Record) bool {
 	return m != (Moment{}) && m.Compare(MomentOf(rec)) < 0
 }
@@ -51,7 +51,7 @@ func (e *Offers) rollbackAsOf(red *shard.Record, at Moment, back *shard.Record) 
 	return false, nil
 }
 
-// IsPlacedAgain reports whether nothing that was redeemed on the order before a redemption stood by then.
+// IsPlacedAgain reports whether all earlier redemptions on the order were rolled back before rec.
 func (o *ShopOrder) IsPlacedAgain(rec *shard.Record) bool {
 	at := MomentOf(rec)
 	for i := range o.Redemptions {
@@ -63,8 +63,8 @@ func (o *ShopOrder) IsPlacedAgain(rec *shard.Record) bool {
 	return true
 }
 
-// AsRedeemed is the order without what the shop had said of it, where it has redeemed another amount since
-// and has not said yet that it is paid.
+// AsRedeemed returns the order without its stored version if that is unpaid and a later redemption
+// has a different amount.
 func (o *ShopOrder) AsRedeemed() *ShopOrder {
 	if o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
 		return o

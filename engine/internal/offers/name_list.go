@@ -9,17 +9,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// NameList is a list of names among the settings of a project.
+// NameList is a project setting that holds a list of names.
 type NameList struct {
 	Field string
 	Names []string
 	Most  int
-	// Others are names that would say the opposite, and As is what those are.
+	// Others are conflicting names, which As describes.
 	Others []string
 	As     string
 }
 
-// Check refuses names that say nothing, or two things.
+// Check rejects empty, overlong, duplicate and conflicting names.
 func (l *NameList) Check(c *core.Call) error {
 	bad := func(details string) error { return core.Field(c, wire.KeyInvalidPayload, l.Field, details) }
 	if len(l.Names) > l.Most {

@@ -12,13 +12,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A page of a long list looks at a part of it. What somebody has in hand leads to one object among
-// ten million, and an index knows which: that object comes first, however old it is.
+// A search scans only part of a long list per page. Exact matches come from an index and are listed
+// first, regardless of age.
 
-// byText finds objects by a text that names them, such as a whole code or an address.
+// byText finds objects by an exact text, such as a code or email address.
 type byText[T any] func(text string) ([]T, error)
 
-// texts are what a request looks for. An end of codes is one of them.
+// texts returns the search terms, including code suffix filters.
 func (w *wanted) texts() (all []string) {
 	if w == nil {
 		return nil
@@ -34,8 +34,8 @@ func (w *wanted) texts() (all []string) {
 	return all
 }
 
-// beginNamed begins the first page of a long list with what its texts name. Later pages show that
-// again at its place.
+// beginNamed starts the first page with the exact matches. They appear again at their usual
+// position on later pages.
 func (s *selection[T]) beginNamed() error {
 	if s.named == nil {
 		return nil
@@ -50,7 +50,7 @@ func (s *selection[T]) beginNamed() error {
 			if err != nil {
 				return err
 			}
-			// One place is left for the list, so that the next page goes on in it.
+			// Leave one slot for the scan, so that the cursor advances.
 			if len(s.out.Data) < s.limit-1 && s.Wanted.Takes(object) && !s.isNamed(object) {
 				s.first, s.out.Data = append(s.first, object), append(s.out.Data, found[i])
 			}
@@ -63,7 +63,7 @@ func (s *selection[T]) isNamed(object []byte) bool {
 	return slices.ContainsFunc(s.first, func(first []byte) bool { return bytes.Equal(first, object) })
 }
 
-// codesByText finds codes by themselves, their ids and their last four characters.
+// codesByText finds codes by text, ID or last four characters.
 func (e *Offers) codesByText(c *core.Call, v catalog.View, p *catalog.Project, q views.CodeQuery) byText[wire.Voucher] {
 	return func(text string) (found []wire.Voucher, err error) {
 		add := func(o *wire.Voucher) {
@@ -90,7 +90,7 @@ func (e *Offers) codesByText(c *core.Call, v catalog.View, p *catalog.Project, q
 	}
 }
 
-// customerByText finds a customer by an id, an address or a number, and says by which.
+// customerByText finds a customer by ID, email or phone, and returns which matched.
 func (e *Offers) customerByText(p *catalog.Project, text string) (id coupon.ID, by string) {
 	var v shard.CustomerView
 	if e.FindCustomer(p, text, &v) {
@@ -109,7 +109,7 @@ func (e *Offers) customerByText(p *catalog.Project, text string) (id coupon.ID, 
 	return id, by
 }
 
-// customersByText is customerByText for a list that begins and ends at an instant.
+// customersByText is customerByText within a range of creation times.
 func (e *Offers) customersByText(c *core.Call, p *catalog.Project, from, until int64) byText[wire.CustomerAnswer] {
 	return func(text string) ([]wire.CustomerAnswer, error) {
 		id, _ := e.customerByText(p, text)

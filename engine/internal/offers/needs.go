@@ -12,16 +12,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// goodsNamedMax is how many goods a need names: a rule may list a thousand, and nobody reads them out.
+// goodsNamedMax bounds the products named in a requirement.
 const goodsNamedMax = 20
 
-// isLack reports a refusal for something that a request does not have.
+// isLack reports whether a decline is due to something missing from the request.
 func isLack(o coupon.Outcome) bool {
 	return o == coupon.MissingOrder || o == coupon.MissingAmount || o == coupon.OrderRules || o == coupon.NoEffect || o == coupon.MissingCustomer
 }
 
-// lacksOf says what the request would need for a code that is refused; nil where nothing that it could say would help. It asks
-// the discount, the rules and the checks of the shard once more, and all of them: a refusal tells only the first.
+// lacksOf lists what the request needs for a declined code to apply, or nil if nothing would help.
+// It reruns all checks, because a decline reports only the first failure.
 func (ev *Evaluation) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
 	if !isLack(refusal) || !p.there || ev.isCancelled() || ev.paid.isLess || p.Look.View.IsGift && ev.takesNoCard() {
 		return nil
@@ -56,7 +56,7 @@ func (ev *Evaluation) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
 		}
 	})
 	if v := &p.Look.View; v.IsGift && v.Balance == 0 {
-		out.NotYet = false // the shard says so once an order wants something of it
+		out.NotYet = false // the shard reports this only once there is an amount to pay
 	}
 	if out.Needs = ev.namedNeeds(out.Needs); len(out.Needs) == 0 {
 		return nil
@@ -64,7 +64,8 @@ func (ev *Evaluation) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
 	return out
 }
 
-// termsOf says what a code gives and asks. Who has not shown the PIN of a card learns nothing.
+// termsOf describes a code's benefit and conditions. It returns nil if a required PIN is missing or
+// wrong.
 func (ev *Evaluation) termsOf(p *part) *wire.Terms {
 	if !p.there || p.facts.PIN != coupon.OK {
 		return nil
@@ -73,7 +74,7 @@ func (ev *Evaluation) termsOf(p *part) *wire.Terms {
 	if p.campaign != nil {
 		open, closed := ev.branchNames(p.campaign)
 		if out.Campaign, out.Branches = p.campaign.Name, open; len(open) == 0 {
-			out.Branches = closed // no name would mean everywhere
+			out.Branches = closed // an empty list would mean all stores
 		}
 	}
 	if until := min(p.Look.View.Until, p.facts.CampaignUntil); until != shard.AlwaysUntil {
@@ -92,7 +93,7 @@ func (ev *Evaluation) termsOf(p *part) *wire.Terms {
 		if one := &p.rules[i]; one.rules != nil {
 			q := ev.ruleRequest(p, one)
 			if who := core.AsShopper(ev.C); who != nil && who.Entered {
-				q.HideCustomer = false // it would hide that the code is for a first order, and she knows of her own
+				q.HideCustomer = false // a signed-in shopper may see conditions on themselves
 			}
 			out.Needs = append(out.Needs, one.rules.Needs(&q)...)
 		}
@@ -101,8 +102,8 @@ func (ev *Evaluation) termsOf(p *part) *wire.Terms {
 	return out
 }
 
-// TermsForShopper are those of the offer that was just tried; nil for none. What has no shape is one need of the kind NeedOther.
-// What stands in the way now is told by UnmetForShopper.
+// TermsForShopper returns the terms of the evaluated offer, or nil. Conditions without a structured
+// form become one NeedOther. See also UnmetForShopper.
 func (ev *Evaluation) TermsForShopper() *wire.Terms {
 	all := ev.termsOf(&ev.Parts[0])
 	if all == nil {
@@ -131,7 +132,8 @@ func (ev *Evaluation) TermsForShopper() *wire.Terms {
 	return out
 }
 
-// namesIn says what a collection lists. One with a filter has no names: to find them, each product would be looked at.
+// namesIn lists the products of a static collection. A filter would require a full scan, so it
+// yields none.
 func (in *input) namesIn(g wire.NamedGoods) (out wire.CollectionNames) {
 	d, ok := in.View.DocumentByRef(in.project.Ordinal, catalog.DocumentCollection, g.ID)
 	if !ok || g.Object != objectCollection {
@@ -142,7 +144,7 @@ func (in *input) namesIn(g wire.NamedGoods) (out wire.CollectionNames) {
 	out.Name, out.More = g.Name, int64(len(all)-len(shown))
 	for _, it := range shown {
 		name := in.nameOf(wire.NamedGoods{Object: it.Object, ID: it.ID}).Name
-		if it.ProductID != "" { // a variant is called "size 31"
+		if it.ProductID != "" { // a variant name such as "size 31" needs context
 			name = in.nameOf(wire.NamedGoods{ID: it.ProductID}).Name + " " + name
 		}
 		out.Goods = append(out.Goods, name)
@@ -150,7 +152,7 @@ func (in *input) namesIn(g wire.NamedGoods) (out wire.CollectionNames) {
 	return out
 }
 
-// namedNeeds gives the goods of needs their names, and says each thing once: who needs 60.00 of shoes needs a shoe.
+// namedNeeds adds product names and drops duplicate or implied requirements.
 func (in *input) namedNeeds(needs []wire.Need) (out []wire.Need) {
 	for i := range needs {
 		needs[i].Of, needs[i].Except = in.namedGoods(needs[i].Of), in.namedGoods(needs[i].Except)
@@ -171,7 +173,7 @@ func (in *input) namedNeeds(needs []wire.Need) (out []wire.Need) {
 func (in *input) namedGoods(all []wire.NamedGoods) (out []wire.NamedGoods) {
 	for i, g := range all {
 		if i > 0 && all[i-1].ID == g.ID {
-			continue // a plain text in a rule stands for a product and for a SKU
+			continue // a plain string in a rule yields both a product and a SKU
 		}
 		if g = in.nameOf(g); !slices.ContainsFunc(out, func(had wire.NamedGoods) bool { return had.ID == g.ID }) {
 			out = append(out, g)
@@ -185,7 +187,6 @@ func (in *input) namedGoods(all []wire.NamedGoods) (out []wire.NamedGoods) {
 
 const objectCollection = "products_collection"
 
-// nameOf finds goods in the catalog.
 func (in *input) nameOf(g wire.NamedGoods) wire.NamedGoods {
 	if g.Name = cmp.Or(g.Name, g.ID); g.Object == objectCollection {
 		if d, ok := in.View.DocumentByRef(in.project.Ordinal, catalog.DocumentCollection, g.ID); ok {

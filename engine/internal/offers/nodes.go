@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Nodes asks all nodes how they are, and says of each whether the others can do without it. It waits
-// for no leader: who asks has reason to think that there is none.
+// Nodes returns each node's health and whether the cluster can do without it. It works without a
+// leader.
 func (e *Offers) Nodes(ctx context.Context, c core.Call) (*wire.List[wire.Node], error) {
 	if err := e.core.Allow(&c, core.RoleAdmin); err != nil {
 		return nil, err

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// Note writes down a change that no command of the catalog says. The change has been made: a note that fails
-// is logged, and takes nothing back.
+// Note audits a change that has no catalog command of its own. The change is already committed, so
+// failures are only logged.
 func (e *Offers) Note(ctx context.Context, c *core.Call, event, object string, changes ...catalog.Change) {
 	own := *c
 	own.Key = ""
@@ -22,22 +22,23 @@ func (e *Offers) Note(ctx context.Context, c *core.Call, event, object string, c
 	}
 }
 
-// NoteEntry writes down that somebody of the team got a way to be a customer. A shop's programs ask for one whenever a
-// customer opens her page: these entries would push out all others.
+// NoteEntry audits a team member obtaining access as a customer. API keys do so on every portal
+// visit and would flood the log.
 func (e *Offers) NoteEntry(ctx context.Context, c *core.Call, event, customer string) {
 	if core.Proof(&c.Caller).Session != 0 {
 		e.Note(ctx, c, event, customer)
 	}
 }
 
-// noteCustomer writes down which fields of a customer were changed by somebody of the team, and not what they say.
+// noteCustomer audits the names, but not the values, of the customer fields that a team member
+// changed.
 func (e *Offers) noteCustomer(ctx context.Context, c *core.Call, event, id string, request any) {
 	if c.Caller.Staff == 0 {
-		return // a shop's programs change customers all day; the events say so
+		return // changes by API keys appear only as events
 	}
 	fields := map[string]json.RawMessage{}
 	if text, err := json.Marshal(request); err != nil || json.Unmarshal(text, &fields) != nil {
-		fields = nil // there is nothing to name
+		fields = nil
 	}
 	changes := []catalog.Change{}
 	for name := range fields {

@@ -15,23 +15,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a customer could use is found by trying each offer alone on the order as it came. Each
-// takes the steps of a validation, so that limits, dates and rules are those of a redemption.
+// Qualification validates each offer alone against the original order, with the same limits, dates
+// and rules as a redemption.
 
-// Offer is something that a customer may be able to use: a promotion tier or stack, a code, or a
-// code that a campaign could give.
+// Offer is a candidate for qualification: a promotion tier or stack, a code, or a code that a
+// campaign could issue.
 type Offer struct {
 	asked    [1]wire.Redeemable
 	Ref      codeRef
-	Campaign uint32            // 0: a code of its own
-	tier     *catalog.Document // nil: none
-	stack    *catalog.Document // nil: none
+	Campaign uint32            // 0 for a standalone code
+	tier     *catalog.Document // may be nil
+	stack    *catalog.Document // may be nil
 	created  int64
 }
 
 func (o *Offer) Object() string { return o.asked[0].Object }
 
-// offerCache keeps what of each project can still apply, for one version of the catalog.
+// offerCache caches each project's offers per catalog version.
 type offerCache struct {
 	mu    sync.Mutex
 	lists map[uint32]offerList // guarded by mu; by project
@@ -42,8 +42,7 @@ type offerList struct {
 	offers []Offer
 }
 
-// of returns the offers of a project without those that are switched off or over. The slice is
-// shared: who calls changes nothing in it.
+// of returns a project's enabled, unexpired offers. The slice is shared and must not be modified.
 func (k *offerCache) of(e *Offers, v catalog.View, p *catalog.Project) []Offer {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -68,14 +67,14 @@ func (k *offerCache) of(e *Offers, v catalog.View, p *catalog.Project) []Offer {
 	return l.offers
 }
 
-// appendOffers appends what a campaign offers.
 func (e *Offers) appendOffers(offers []Offer, v catalog.View, p *catalog.Project, c *catalog.Campaign) []Offer {
 	over := func(end int64) bool { return end != 0 && end <= v.Time() }
 	if !c.Active || over(c.End) {
 		return offers
 	}
 	if !IsPromotion(c) {
-		if c.Voucher.Type != wire.VoucherDiscount && (c.Voucher.Type != wire.VoucherGift || !c.Claimable) { // who gets a card has paid for it
+		// other cards are sold, not offered
+		if c.Voucher.Type != wire.VoucherDiscount && (c.Voucher.Type != wire.VoucherGift || !c.Claimable) {
 			return offers
 		}
 		return append(offers, e.offerOf(c))
@@ -92,32 +91,32 @@ func (e *Offers) appendOffers(offers []Offer, v catalog.View, p *catalog.Project
 	return offers
 }
 
-// offerOf is a code that a campaign could give.
+// offerOf returns the offer of a code that c could issue.
 func (e *Offers) offerOf(c *catalog.Campaign) Offer {
 	return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectCampaign, ID: c.ID}}, Ref: codeRef{imagined: c, Group: e.core.Shards[0]},
 		Campaign: c.Ordinal, created: c.Created}
 }
 
-// notTogether reports a stack that the project's rules or its shards do not let through as a whole:
-// no offer, and no mistake of who asks.
+// notTogether reports whether stacking rules or sharding reject a promotion stack. Such a stack is
+// skipped.
 func notTogether(err error) bool {
 	var e *wire.Error
 	return errors.As(err, &e) && strings.HasPrefix(e.Field, "redeemables")
 }
 
-// imagine is a code of a campaign that nobody has yet.
+// imagine fills l with a hypothetical new code of the campaign.
 func (r *codeRef) imagine(l *shard.Look) {
 	l.Now = r.Group.State.Now()
 	l.View = shard.CodeView{Found: true, Project: r.imagined.Project, Campaign: r.imagined.Ordinal, Ordinal: shard.NoCode, Limit: 1,
 		From: shard.AlwaysFrom, Until: shard.AlwaysUntil, Holder: r.Query.Customer}
 	if terms := &r.imagined.Voucher; terms.Type == wire.VoucherGift {
-		currency, _ := coupon.ParseCurrency(terms.Currency) // the campaign was refused with another
+		currency, _ := coupon.ParseCurrency(terms.Currency) // validated with the campaign
 		l.View.IsGift, l.View.Balance, l.View.Currency = true, terms.GiftAmount, currency.Numeric()
 	}
 }
 
-// ValidatePromotions finds the promotion tiers that apply to an order now, the best first: each
-// to the order as it came, as if it were the only one.
+// ValidatePromotions returns the promotion tiers that apply to an order, best first. Each is
+// evaluated alone.
 func (e *Offers) ValidatePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	q, err := e.NewQualifier(ctx, &c, req, Assumptions{})
 	if err != nil {
@@ -150,7 +149,7 @@ func (e *Offers) ValidatePromotions(ctx context.Context, c core.Call, req *wire.
 	return out, nil
 }
 
-// promotionOffer renders the tier that was tried last.
+// promotionOffer renders the evaluated tier.
 func (ev *Evaluation) promotionOffer() (*wire.PromotionOffer, error) {
 	p := ev.chosen[0]
 	order, err := ev.steps().Whole()

@@ -15,19 +15,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Offers does for one engine what the package promises.
+// Offers implements this package's operations for one engine.
 type Offers struct {
 	core  *core.Core
 	node  *node.Node
 	Above Above
 
-	PublicURL  string // begins the addresses of pictures; see engine.Config
-	Views      *views.Views
-	Follow     atomic.Pointer[views.Views] // = Views, for Apply, which runs before they are open
+	PublicURL string // base URL of code images; see engine.Config
+	Views     *views.Views
+	// same as Views, for Apply, which can run before they are open
+	Follow     atomic.Pointer[views.Views]
 	RefusalLog *refusals.Recorder
 	Metrics    *metrics
 
-	// What was read of documents of the catalog, so that a redemption does not read them again.
+	// Caches of decoded catalog objects.
 	discounts    discountCache
 	stacking     core.Decoded[catalog.Project, wire.StackingRules]
 	schedules    scheduleCache
@@ -57,7 +58,7 @@ type Offers struct {
 	exclusives                                         exclusiveCampaigns
 }
 
-// New returns offers that have opened nothing yet.
+// New returns an Offers whose views and histories are not open yet.
 func New(c *core.Core, n *node.Node, publicURL string) *Offers {
 	e := &Offers{core: c, node: n, Above: alone, PublicURL: publicURL, Metrics: newMetrics(c.Registerer)}
 	e.shopperLanguages = withAdded(c.Languages)
@@ -67,7 +68,6 @@ func New(c *core.Core, n *node.Node, publicURL string) *Offers {
 	return e
 }
 
-// alone is Above without any other part.
 var alone = Above{
 	UnknownCode: func(*core.Call) {},
 	Deciders:    func() int { return 0 },

@@ -11,17 +11,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The shop writes its orders down with POST and PUT. Each time the whole order as it is then
-// becomes a record of the journal; the shard refuses one that was made of an older state of the
-// order than the newest (shard/apply_sale.go), and it is made again.
+// Each POST or PUT of an order appends its full state to the journal. The shard rejects a write
+// based on a stale state, which is then retried.
 
-// Operations of core/key.go, with numbers of their own.
+// Operation numbers in addition to those of package core.
 const (
 	opOrder core.Operation = 22
 	OpEvent core.Operation = 23
 )
 
-// PutOrder creates an order, or changes the one that has the id or source id of the request.
+// PutOrder upserts an order by ID or source ID.
 func (e *Offers) PutOrder(ctx context.Context, c core.Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
 	ref := req.ID
 	if ref == "" {
@@ -30,21 +29,21 @@ func (e *Offers) PutOrder(ctx context.Context, c core.Call, req *wire.OrderPut) 
 	return e.writeOrder(ctx, &c, &OrderChange{Ref: ref, Req: req, creates: req.ID == ""})
 }
 
-// UpdateOrder changes the fields that the request has, and of metadata the keys.
+// UpdateOrder applies a partial update. Metadata is merged by key.
 func (e *Offers) UpdateOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
 	return e.writeOrder(ctx, &c, &OrderChange{Ref: ref, Req: req})
 }
 
-// OrderChange is one change of an order on its way.
+// OrderChange holds the state of an in-flight order write.
 type OrderChange struct {
-	Ref      string // id or source id; "" for an order that begins and has neither
+	Ref      string // ID or source ID; "" for a new order without either
 	Req      *wire.OrderPut
-	creates  bool // where there is none
+	creates  bool // if missing
 	customer CustomerRef
 	ID       core.Identity
-	sells    int64  // what the gift cards are worth that it sells anew, as ComposeSale has found
+	sells    int64  // value of newly sold gift cards; set by ComposeSale
 	guard    uint16 // see orderGuard
-	anew     bool   // the order redeems anew with it
+	anew     bool   // the write replaces the order's redemptions
 }
 
 func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) (*wire.OrderCalculated, error) {
@@ -58,7 +57,7 @@ func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) 
 	if ch.guard, err = e.orderGuard(ctx, c); err != nil {
 		return nil, err
 	}
-	plain := *ch.Req // of which copy the request was made is no part of what it asks for
+	plain := *ch.Req // the copy's timestamps are not part of the fingerprint
 	plain.Copied = wire.Copied{}
 	ch.ID = e.core.Identify(c, opOrder, e.core.FingerprintOf(opOrder, []byte(ch.Ref), plain.AppendJSON(nil)))
 	for range core.EditAttemptsMax {
@@ -70,7 +69,7 @@ func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) 
 	return nil, core.Fail(c, wire.KeyUnavailable, "The order was modified concurrently; try again")
 }
 
-// changedOrder reads the order, makes the change of it, and proposes it once.
+// changedOrder makes one attempt to read, modify and write the order.
 func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange) (*wire.OrderCalculated, error) {
 	p := ProjectOf(c, e.core.Catalog.View())
 	was, g, seen, err := e.OrderToChange(ctx, c, p, ch)
@@ -106,7 +105,7 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 		if c.Key == "" {
 			return nil, outdated
 		}
-		seen = 0 // the shard answers a retry, and nothing else
+		seen = 0 // only a replay can succeed
 	}
 	slot := e.SlotOfOrder(p, ch, was)
 	if err := e.core.MayChange(c); err != nil {
@@ -140,7 +139,7 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 	return e.writtenOrder(ctx, c, p, g, &reply, was)
 }
 
-// writtenOrder answers with the order as the change left it: a retry with that of then.
+// writtenOrder renders the order as this write left it, also on a retry.
 func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *ShopOrder) (*wire.OrderCalculated, error) {
 	rec := new(shard.Record)
 	if ok, err := Record(g, reply.Seq, rec); !ok {
@@ -170,12 +169,12 @@ func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Proj
 	return out, err
 }
 
-// costsAnother says how codes follow an order that costs another amount than when they were redeemed.
+// costsAnother warns if the order amount differs from the one that its codes were redeemed on.
 func (o *ShopOrder) costsAnother(sale *shard.Record) (notice string, err error) {
 	if sale.IsCancelled() || sale.IsChanged() {
 		return "", nil
 	}
-	fits := map[coupon.ID]bool{} // before codes have added anything
+	fits := map[coupon.ID]bool{} // compared without free items
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 		s, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
@@ -193,8 +192,7 @@ func (o *ShopOrder) costsAnother(sale *shard.Record) (notice string, err error) 
 	return notice, err
 }
 
-// OrderToChange finds the order, the shard that it is written in, and how far that shard's
-// journal had come before the look.
+// OrderToChange returns the order, its shard, and that shard's journal position before the read.
 func (e *Offers) OrderToChange(ctx context.Context, c *core.Call, p *catalog.Project, ch *OrderChange) (o *ShopOrder, g *core.ShardGroup, seen uint64, err error) {
 	if ch.Ref == "" {
 		o = &ShopOrder{}
@@ -202,7 +200,7 @@ func (e *Offers) OrderToChange(ctx context.Context, c *core.Call, p *catalog.Pro
 		return o, g, g.State.LastSeq(), nil
 	}
 	g = e.core.Shards[0]
-	if len(e.core.Shards) > 1 { // which it is, the order says
+	if len(e.core.Shards) > 1 { // the order determines the shard
 		if o, err = e.FindOrder(ctx, c, p, ch.Ref); err != nil {
 			return nil, nil, 0, err
 		}
@@ -221,8 +219,8 @@ func (e *Offers) OrderToChange(ctx context.Context, c *core.Call, p *catalog.Pro
 	return o, g, seen, nil
 }
 
-// SlotOfOrder follows from the name of the order, which never changes; of one that has none yet
-// from the key, where a retry meets its receipt.
+// SlotOfOrder derives a slot from the order's immutable name or, without one, from the idempotency
+// key.
 func (e *Offers) SlotOfOrder(p *catalog.Project, ch *OrderChange, o *ShopOrder) uint16 {
 	switch {
 	case len(o.Name) == 0:
@@ -233,5 +231,5 @@ func (e *Offers) SlotOfOrder(p *catalog.Project, ch *OrderChange, o *ShopOrder) 
 	return e.core.Secret.Hash(p.ID, coupon.DomainOrder, o.Name).Slot()
 }
 
-// IsNumbered reports whether the order is known by the shop's number.
+// IsNumbered reports whether the order has a source ID.
 func (o *ShopOrder) IsNumbered() bool { return !bytes.Equal(o.Name, shard.NameOfOrder(o.ID)) }

@@ -8,23 +8,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Several requests may redeem on one order, and each says what the order is: all that it costs, with its lines or without;
-// what the requests before it have left to pay; or nothing but its number. All of them mean one order, and the records say
-// what that costs before any discount. So what is read here is the same for answers, changes, returns and sums.
+// Several requests may redeem on one order, each sending its full amount with or without lines, its
+// remaining balance, or only its ID. Records always store the undiscounted amount, so responses,
+// changes, returns and totals agree.
 //
-// An order that costs more by now has what was added at its full price. One that costs less is changed first, together with
-// its codes (order_change.go): else a code for a tenth would have taken a tenth of goods that nobody bought.
+// Items added later are charged at full price. An order that has become cheaper needs an order
+// change first, or a percentage would still apply to items that were not bought.
 
-// boughtOrder is what was bought, by the redemptions that stand.
+// boughtOrder is an order according to its active redemptions.
 type boughtOrder struct {
-	on       *RedeemedOn // says it; the newest redemption where none stands
-	order    wire.Order  // its lines and amount, without what came back
-	whole    int64       // the same amount with that
+	on       *RedeemedOn // the source; the newest redemption if none is active
+	order    wire.Order  // lines and amount, net of returns
+	whole    int64       // amount before returns
 	returned bool
-	taken    []int64 // off it, by then, for each request, and by all discounts
+	taken    []int64 // cumulative deduction after each request, then the total of all discounts
 }
 
-// bought reads it. An order that nothing was redeemed on has none.
+// bought returns the zero value for an order without redemptions.
 func (o *ShopOrder) bought() (b boughtOrder, err error) {
 	var sale *storedOrder
 	var taken, discounts int64
@@ -58,15 +58,15 @@ func (o *ShopOrder) bought() (b boughtOrder, err error) {
 	}
 	b.order = wire.Order{Items: sale.bought(), Amount: wire.Some(sale.Order.Amount)}
 	b.whole, b.taken = sale.Order.Amount, append(b.taken, discounts)
-	cost, err := returnedGoods(o) // also where no code has given anything back for them
+	cost, err := returnedGoods(o) // including returns that refunded no code
 	if b.returned = cost > 0; b.returned && err == nil {
 		err = o.leaveReturned(&b.order, cost)
 	}
 	return b, err
 }
 
-// takes is what stands of a redemption, without what the units cost that its codes have added, and how much of that cards
-// have paid.
+// takes returns a redemption's remaining deduction, excluding free items it added, and the part
+// paid by cards.
 func (r *RedeemedOn) takes(s *storedOrder) (off, ofCards int64, err error) {
 	ended, over := 0, Moment{}
 	for k := range s.children {
@@ -95,13 +95,13 @@ func (r *RedeemedOn) takes(s *storedOrder) (off, ofCards int64, err error) {
 	return off, ofCards, nil
 }
 
-// isLeft reports an amount that an answer has said is left to pay of what the order costs.
+// isLeft reports whether amount is a balance due that an earlier response returned.
 func (b *boughtOrder) isLeft(amount, of int64) bool {
 	return slices.ContainsFunc(b.taken, func(off int64) bool { return amount == max(of-off, 0) })
 }
 
-// meant is the order that a request means which says this of it; nil for what it says. isLess: it costs less than what was
-// redeemed on, and is not what is left of that.
+// meant returns the full order that a request refers to, or nil to use the request as is. isLess
+// reports a lower amount that is not a balance due.
 func (b *boughtOrder) meant(said *wire.Order) (as *wire.Order, isLess bool) {
 	same := len(said.Items) == 0 || len(b.order.Items) == 0 || areSameGoods(said.Items, b.order.Items)
 	amount, priced := saidAmount(said), said.Amount.Set || len(said.Items) > 0 && !lacksPrice(said.Items)
@@ -127,7 +127,7 @@ func (b *boughtOrder) meant(said *wire.Order) (as *wire.Order, isLess bool) {
 	return &own, false
 }
 
-// areSameGoods compares what was bought, at whatever price.
+// areSameGoods compares products and quantities, ignoring prices.
 func areSameGoods(a, b []wire.OrderItem) bool {
 	return slices.EqualFunc(a, b, func(a, b wire.OrderItem) bool {
 		one, other := toItem(&a), toItem(&b)
@@ -145,7 +145,6 @@ func lacksPrice(items []wire.OrderItem) bool {
 const costsLess = "The order total has dropped since an earlier redemption. First recalculate its " +
 	"codes with POST /v1/orders/{id}/changes, or send either the full total or the exact balance due"
 
-// followBought finds out which order the request means.
 func (ld *loader) followBought(o *ShopOrder, b *boughtOrder) {
 	if b.whole == 0 || ld.listed() != nil || !ld.meansBought(o) {
 		return
@@ -153,18 +152,18 @@ func (ld *loader) followBought(o *ShopOrder, b *boughtOrder) {
 	ev := newEvaluation(&ld.input) // completes the lines from the catalog
 	defer ev.release()
 	meant, isLess := b.meant(ev.order)
-	if isLess && !ld.quote { // whoever asks what a code would give may ask for another order
-		// A project of v1.1.0 may say a part of what is left.
+	if isLess && !ld.quote { // a quote may be for a different order
+		// A v1.1.0 project may send part of the balance due.
 		ld.paid.isLess = EvaluationOf(ld.project) >= wire.EvaluationOfGoods || len(ev.order.Items) > 0 || saidAmount(ev.order) > b.order.Amount.Value-slices.Max(b.taken)
 	}
 	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
-		meant.Items = ld.req.Order.Items // more could not be kept with the redemption
+		meant.Items = ld.req.Order.Items // otherwise too large to store
 	}
 	ld.paid.meant = meant
 }
 
-// meansBought reports whether the request may mean what was redeemed on. A validation asks for its own codes anew, and a
-// discount of v1.1.0 is computed from what the request says.
+// meansBought reports whether the request may refer to the order as already redeemed. That excludes
+// quotes for the order's own codes, and v1.1.0 discounts.
 func (ld *loader) meansBought(o *ShopOrder) bool {
 	for i := range ld.Codes {
 		if d := ld.Codes[i].discount; d != nil && !d.OfGoods {
@@ -177,8 +176,8 @@ func (ld *loader) meansBought(o *ShopOrder) bool {
 	})
 }
 
-// withReturned is what a shop means that writes an order down as it is after a return: the order has the goods that came back,
-// and says so. Else they would be left out twice.
+// withReturned drops the lines and amount of a write that merely reflects a return, so that
+// returned items are not subtracted twice.
 func (o *ShopOrder) withReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
 	if len(req.Items) == 0 && !req.Amount.Set {
 		return req, nil
@@ -196,8 +195,7 @@ func (o *ShopOrder) withReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
 	return &own, nil
 }
 
-// writtenAs is what a shop means that writes an order down with what the customer has paid, as its amount: the order costs
-// what it did.
+// writtenAs restores the full amount of a write that sends the amount paid.
 func (o *ShopOrder) writtenAs(req *wire.OrderPut) (*wire.OrderPut, error) {
 	if !req.Amount.Set || len(o.Redemptions) == 0 {
 		return req, nil

@@ -10,12 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// A budget over the value of orders counts each order once, whatever number of the campaign's
-// codes it has, and until the last of them is given back: with what it costs before discounts, and in the project's
+// An order amount budget counts each order once, however many of the campaign's codes it uses,
+// until the last of them is rolled back. It counts the undiscounted amount in the project's
 // currency.
 
-// countsOrder reports whether a limit of the code counts what the order costs; refuses: one that
-// is not only there for a rule, which knows itself what it needs.
+// countsOrder reports whether a limit counts the order amount. The flag excludes counters that only
+// feed a rule.
 func (p *part) countsOrder(refuses bool) bool {
 	for i := range p.takes {
 		if p.takes[i].Measure == shard.MeasureOrder && (!refuses || p.limits[i].Most != boundless) {
@@ -25,8 +25,7 @@ func (p *part) countsOrder(refuses bool) bool {
 	return false
 }
 
-// unpriced says why nobody knows what the order costs in the project's currency. Whoever asks
-// without an order asks for any.
+// unpriced returns why the order has no amount in the project's currency, or OK.
 func (ev *Evaluation) unpriced() coupon.Outcome {
 	switch {
 	case ev.assume.AnyOrder:
@@ -39,7 +38,7 @@ func (ev *Evaluation) unpriced() coupon.Outcome {
 	return ev.priced
 }
 
-// countOrder notes what the order costs, as its record will have it.
+// countOrder sets the order amount that p's limits count.
 func (ev *Evaluation) countOrder(p *part) {
 	if !p.countsOrder(false) || ev.unpriced() != coupon.OK {
 		return
@@ -50,8 +49,8 @@ func (ev *Evaluation) countOrder(p *part) {
 	}
 }
 
-// addedAlone is what the free units cost that the only code of a request has put into the order. Its record has them in the
-// amount of the order, and sums leave them out, but for discounts of v1.1.0.
+// addedAlone returns the cost of the free items that a single code added. Its record includes them
+// in the order amount; totals exclude them, except for v1.1.0 discounts.
 func (ev *Evaluation) addedAlone(p *part, result *promo.Result) int64 {
 	if !ev.isOfGoods(p) {
 		return 0
@@ -59,7 +58,7 @@ func (ev *Evaluation) addedAlone(p *part, result *promo.Result) int64 {
 	return result.Amount - result.InitialAmount
 }
 
-// withAdded is the details of the only code, with that.
+// withAdded appends that cost to the code's details.
 func (ev *Evaluation) withAdded(p *part, result *promo.Result) []byte {
 	cost := ev.addedAlone(p, result)
 	if cost == 0 {
@@ -68,7 +67,7 @@ func (ev *Evaluation) withAdded(p *part, result *promo.Result) []byte {
 	return shard.AppendDetail(p.use.Details, shard.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
 }
 
-// countOnce leaves the order out where a code before this one counts it already.
+// countOnce skips the order amount if a preceding code already counts it.
 func (ev *Evaluation) countOnce(p *part) {
 	for i := range p.takes {
 		t := &p.takes[i]
@@ -77,7 +76,8 @@ func (ev *Evaluation) countOnce(p *part) {
 	}
 }
 
-// shareOrder has the order count until the last of the codes is given back that count it, once all nodes know that rule.
+// shareOrder makes the order count until its last counting code is rolled back, if every node
+// supports that.
 func (co *checkout) shareOrder(ctx context.Context) (err error) {
 	co.shares = false
 	if slices.ContainsFunc(co.ev.chosen, func(p *part) bool {

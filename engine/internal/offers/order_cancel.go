@@ -18,23 +18,22 @@ import (
 // back once at most, so nothing comes back twice, however often this runs.
 
 const (
-	// giveBackAgainEvery is how soon a rollback that failed is tried again.
 	giveBackAgainEvery = 5 * time.Second
 	// giveBackHolds is how long an order may wait for its rollbacks before the archiver waits,
 	// too: the next start reads only the last day of records.
 	giveBackHolds = time.Hour
 )
 
-// cancelledOrder is the record of an order that is to give back what was redeemed on it.
+// cancelledOrder locates a cancellation record that requires rollbacks.
 type cancelledOrder struct {
 	shard int
 	seq   uint64
 }
 
-// GiveBacks are the cancelled orders that have not given back everything yet.
+// giveBacks tracks cancelled orders with unfinished rollbacks.
 type giveBacks struct {
 	mu   sync.Mutex
-	open map[cancelledOrder]time.Time // since when; guarded by mu
+	open map[cancelledOrder]time.Time // start times; guarded by mu
 }
 
 func (b *giveBacks) begin(o cancelledOrder) {
@@ -63,7 +62,7 @@ func (b *giveBacks) List() (all []cancelledOrder) {
 	return all
 }
 
-// stuck reports that an order has waited so long that its record must stay in memory.
+// stuck reports whether archiving must pause.
 func (b *giveBacks) stuck(now time.Time) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -75,8 +74,7 @@ func (b *giveBacks) stuck(now time.Time) bool {
 	return false
 }
 
-// GiveBack rolls back what was redeemed on a cancelled order. What fails now is tried again by
-// runGiveBacks.
+// giveBack rolls back a cancelled order's redemptions. runGiveBacks retries failures.
 func (e *Offers) giveBack(ctx context.Context, o cancelledOrder) {
 	e.GiveBacks.begin(o)
 	if err := e.rollBackOrder(ctx, o); err != nil {
@@ -86,8 +84,7 @@ func (e *Offers) giveBack(ctx context.Context, o cancelledOrder) {
 	e.GiveBacks.end(o)
 }
 
-// runGiveBacks goes on with what an earlier run of the process left, with what failed, and with
-// what other nodes left.
+// runGiveBacks retries failed rollbacks and resumes those of earlier runs and other nodes.
 func (e *Offers) runGiveBacks(ctx context.Context) {
 	read, last := make([]uint64, len(e.core.Shards)), make([]uint64, len(e.core.Shards))
 	for i, g := range e.core.Shards {
@@ -99,7 +96,7 @@ func (e *Offers) runGiveBacks(ctx context.Context) {
 		for i, g := range e.core.Shards {
 			read[i] = e.FindGiveBacks(ctx, i, read[i], last[i])
 			if !e.core.IsAlone() {
-				last[i] = g.State.LastSeq() // who cancels an order now has until the next time
+				last[i] = g.State.LastSeq() // in-flight cancellations get one interval to finish
 			}
 		}
 		for _, o := range e.GiveBacks.List() {
@@ -139,7 +136,7 @@ func (e *Offers) FindGiveBacks(ctx context.Context, index int, after, upTo uint6
 	return after
 }
 
-// rollBackOrder gives back what was redeemed on an order before its record, and is not given back.
+// rollBackOrder rolls back the active redemptions that precede a cancellation.
 func (e *Offers) rollBackOrder(ctx context.Context, at cancelledOrder) error {
 	var sale shard.Record
 	if ok, err := Record(e.core.Shards[at.shard], at.seq, &sale); !ok {
@@ -156,7 +153,7 @@ func (e *Offers) rollBackOrder(ctx context.Context, at cancelledOrder) error {
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
 		if r.G.Index == at.shard && r.Rec.Seq > at.seq || r.Rec.Stamp > sale.Stamp {
-			continue // the order was taken up again
+			continue // the order was reopened
 		}
 		if err := e.rollBackFor(ctx, &c, r); err != nil {
 			return err
@@ -165,7 +162,7 @@ func (e *Offers) rollBackOrder(ctx context.Context, at cancelledOrder) error {
 	return nil
 }
 
-// staysCharged says how a card gets back what it paid for a cancelled order that gives nothing back by itself.
+// staysCharged warns that a cancelled order's card payments were not refunded.
 func (o *ShopOrder) staysCharged() (notice string, err error) {
 	err = o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
 		if stands && red.Gift != 0 {
@@ -177,7 +174,7 @@ func (o *ShopOrder) staysCharged() (notice string, err error) {
 	return notice, err
 }
 
-// rollBackFor gives a redemption back because its order was cancelled.
+// rollBackFor rolls back one redemption of a cancelled order.
 func (e *Offers) rollBackFor(ctx context.Context, c *core.Call, r *RedeemedOn) error {
 	listed, _, err := e.redeemedOnOrder(r)
 	if err != nil || listed.RollbackDate != 0 && len(listed.RollbackStacked) == len(listed.Stacked) {
@@ -198,7 +195,7 @@ func (e *Offers) rollBackFor(ctx context.Context, c *core.Call, r *RedeemedOn) e
 		e.Metrics.rollbacks.Inc()
 	case reply.Outcome.Internal() || reply.Outcome == coupon.CapacityExceeded:
 		return &core.Refusal{Outcome: reply.Outcome}
-	case reply.Outcome != coupon.AlreadyRolledBack: // it will never be given back: the project's window is over
+	case reply.Outcome != coupon.AlreadyRolledBack: // permanent, such as an expired rollback window
 		e.core.Log.Warn("failed to roll back a redemption of a canceled order", "redemption", e.RedemptionID(r.Rec.ID), "reason", reply.Outcome.String())
 	}
 	return nil

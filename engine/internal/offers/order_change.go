@@ -13,49 +13,43 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order that codes were redeemed on is changed by one request: the customer adds a pot, takes another size, or pays
-// with another code. It is evaluated anew as a whole, with what it has taken itself out of its way, and in the log it
-// gives back what it had and redeems what it has from now on in one step (shard.KindReplace). So nobody else can take
-// anything in between.
-//
-// The steps are those of a redemption (redeem.go), of a request that this file makes. Where a code stays with the order
-// order_change_evaluate.go says what it gives; order_change_base.go reads what the order is, and order_change_next.go
-// leads from the redemptions of then to those of now. order_change_past.go has what is different for a redemption from before
-// the shop moved here.
+// An order change alters the items or codes of an order that has redemptions. The whole order is
+// evaluated again, ignoring its own usage. One command (shard.KindReplace) then rolls back the old
+// redemptions and writes the new ones, so no other request can take the freed capacity. The stages
+// are those of a redemption.
 
-// opChangeOrder is the operation of core/key.go.
 const opChangeOrder core.Operation = 26
 
-// replacement is a change of an order on its way: one attempt.
+// replacement holds the state of one attempt at an order change.
 type replacement struct {
 	req    *wire.OrderChange
 	p      *catalog.Project
 	order  *ShopOrder
 	g      *core.ShardGroup
-	seen   uint64 // how far the journal had come before the order was read
+	seen   uint64 // before the order was read
 	id     core.Identity
 	guard  uint16 // see orderGuard
 	was    []usedCode
-	now    *wire.Order // as it is to be
+	now    *wire.Order // the order after the change
 	sold   []*soldOnOrder
-	paid   int64 // by the customer, for the order as it was
-	back   int64 // by rollbacks, since she paid
-	cards  int64 // the same by gift cards
-	ends   []int // the gift cards that it has sold, and that end
-	spent  int64 // of these
-	until  int64 // when the project's window for rollbacks closes
+	paid   int64 // by the customer, before the change
+	back   int64 // since payment
+	cards  int64 // by gift cards, before the change
+	ends   []int // indexes of sold gift cards to cancel
+	spent  int64 // from those cards
+	until  int64 // end of the rollback window
 	anchor anchor
-	sale   *shard.Sale  // as the shop has written the order down; nil where it has not
-	slot   uint16       // of that
-	writes *OrderChange // that
+	sale   *shard.Sale  // the order record to write, or nil
+	slot   uint16       // of sale
+	writes *OrderChange // the write that produces sale
 
 	returned []returnedUnits
-	before   priced // the order as it was
-	proposed bool   // the log has the last word
+	before   priced
+	proposed bool // the shard decides the result
 }
 
-// ChangeOrder changes an order that codes were redeemed on: other lines, another amount, other codes. What the order has
-// taken is its own, and nobody else can take it in between. ref is its id or source id; out is filled on success.
+// ChangeOrder atomically changes the lines, amount or codes of a redeemed order, which retains its
+// usage throughout. ref is its ID or source ID. It fills out on success.
 func (e *Offers) ChangeOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err
@@ -82,12 +76,12 @@ func (e *Offers) ChangeOrder(ctx context.Context, c core.Call, ref string, req *
 	return core.Fail(&c, wire.KeyUnavailable, "The order was modified concurrently; try again")
 }
 
-// beginReplacement reads the order as it is, and finds out under which key it changes.
+// beginReplacement loads the order and derives the idempotency identity.
 func (e *Offers) beginReplacement(ctx context.Context, c *core.Call, ref string, req *wire.OrderChange) (*replacement, error) {
 	v := e.core.Catalog.View()
 	x := &replacement{req: req, p: ProjectOf(c, v)}
 	seen := make([]uint64, len(e.core.Shards))
-	for i, g := range e.core.Shards { // what is read from here on is no older than the request
+	for i, g := range e.core.Shards { // makes the following reads linearizable
 		if _, err := g.Log.ReadIndex(ctx); err != nil {
 			return nil, core.Replication(c, err)
 		}
@@ -115,12 +109,12 @@ func (e *Offers) beginReplacement(ctx context.Context, c *core.Call, ref string,
 	return x, OrNil(c, x.anchor.err)
 }
 
-// findAnchor finds where the key of the change belongs: to the order, whatever codes it has.
+// findAnchor anchors the idempotency key to the order instead of its codes.
 func (x *replacement) findAnchor(e *Offers) {
 	x.anchor = e.anchorIn(x.g, e.core.Secret.Hash(x.p.ID, coupon.DomainOrder, x.order.Name), x.id.Key)
 }
 
-// run decides and proposes once. Not done means: read the order again.
+// run makes one attempt. If done is false, the order must be reloaded.
 func (x *replacement) run(ctx context.Context, e *Offers, c *core.Call, out *wire.RedeemResponse) (done bool, err error) {
 	if told, err := x.told(c); told != nil || err != nil {
 		if err != nil {
@@ -131,9 +125,9 @@ func (x *replacement) run(ctx context.Context, e *Offers, c *core.Call, out *wir
 	return x.runUntold(ctx, e, c, out)
 }
 
-// runUntold is run for a change that had no answer when it looked. The order was read before its codes, so what the log
-// has not decided holds only if nothing happened to the order in between: a first attempt that lands there has taken what
-// its retry is refused for (P3).
+// runUntold handles a change without a receipt. The order is read before its codes, so a result
+// that bypasses the log is valid only if the order has not changed in between. Otherwise a
+// concurrent first attempt could cause its own retry to be declined (P3).
 func (x *replacement) runUntold(ctx context.Context, e *Offers, c *core.Call, out *wire.RedeemResponse) (done bool, err error) {
 	if done, err = x.attempt(ctx, e, c, out); x.proposed {
 		return done, err
@@ -148,7 +142,7 @@ func (x *replacement) runUntold(ctx context.Context, e *Offers, c *core.Call, ou
 	return done, err
 }
 
-// attempt evaluates the order as it was read, and proposes the change unless it is refused or dry.
+// attempt evaluates the loaded order and proposes the change, unless it is declined or a dry run.
 func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out *wire.RedeemResponse) (done bool, err error) {
 	if err := x.mayChange(e, c); err != nil {
 		return true, err
@@ -206,8 +200,7 @@ func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out 
 	return true, x.endCards(ctx, e, c, out)
 }
 
-// told finds what the change was answered with: its key's receipt, or without a key the newest change, if that was the
-// same request.
+// told returns the key's receipt or, without a key, the latest change if it was the same request.
 func (x *replacement) told(c *core.Call) (*shard.Record, error) {
 	rec := new(shard.Record)
 	if c.Key != "" {
@@ -228,8 +221,8 @@ func (x *replacement) told(c *core.Call) (*shard.Record, error) {
 	return &on.Rec, nil
 }
 
-// happenedSince reports that the order is another by now than the change has left it: then the same request asks for
-// something new.
+// happenedSince reports whether the order was modified after a change. An identical request is then
+// not a retry.
 func (x *replacement) happenedSince(on *RedeemedOn) (bool, error) {
 	var back shard.Record
 	if returned, err := NewestReversal(on.G, shard.KindReturn, &on.Rec, &back); returned || err != nil {
@@ -247,7 +240,8 @@ func (x *replacement) happenedSince(on *RedeemedOn) (bool, error) {
 	return x.order.Sale != nil && MomentOf(&on.Rec).IsBefore(x.order.Sale) && !x.order.Sale.IsChanged(), nil
 }
 
-// mayChange refuses an order that is over, and one whose redemptions cannot be given back any more.
+// mayChange rejects an order that is cancelled, has no active redemptions, or is past its rollback
+// window.
 func (x *replacement) mayChange(e *Offers, c *core.Call) error {
 	if x.order.Sale != nil && x.order.Sale.IsCancelled() {
 		return core.Refused(c, coupon.OrderRules, "The order was cancelled. If it has since been paid, update its status first")

@@ -14,23 +14,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What an order is when it is changed: what the shop said of it last, less the goods that came back, and what stands of
-// its redemptions.
+// The base of an order change is the order's latest version, net of returns, with its active
+// redemptions.
 
-// usedCode is one redemption that stands.
 type usedCode struct {
 	rec      shard.Record
-	first    coupon.ID       // the redemption by which the code came to the order
-	since    int64           // when that was
-	discount *promo.Discount // the terms of that day; nil for cards, and where they were not kept
-	left     int64           // of what it took: credits, or its discount
-	lines    []lineOff       // what it took off each line
-	ofOrder  bool            // a limit counts what the order costs: its budgets are asked anew
-	bound    bool            // the terms of then are not known: it takes no more than it did
-	past     bool            // it is from before the shop moved here, as is all that the order has of the code
+	first    coupon.ID       // the code's original redemption on this order
+	since    int64           // time of first
+	discount *promo.Discount // original terms; nil for cards or if not stored
+	left     int64           // credits or discount not rolled back
+	lines    []lineOff
+	ofOrder  bool // a limit counts the order amount, so budgets are checked again
+	bound    bool // the original terms are unknown, so the amount cannot grow
+	past     bool // so are all of the order's redemptions of this code
 }
 
-// lineOff is what a code took off a line.
 type lineOff struct {
 	of  *promo.Item
 	at  int
@@ -48,7 +46,7 @@ func linesOff(s *storedOrder, step int) (lines []lineOff) {
 
 func (w *usedCode) isCard() bool { return w.rec.Flags&shard.RecordIsGift != 0 }
 
-// readUsed reads what stands of the order's redemptions. Points that were spent stay spent, and are left alone.
+// readUsed loads the order's active redemptions, except those of points, which stay spent.
 func (x *replacement) readUsed(e *Offers, c *core.Call) error {
 	for i := range x.order.Redemptions {
 		on := &x.order.Redemptions[i]
@@ -93,7 +91,7 @@ func (x *replacement) readUsed(e *Offers, c *core.Call) error {
 
 const nothingStands = "The order has no active redemptions: redeem a code with POST /v1/redemptions, or update its items with PUT /v1/orders/{id}"
 
-// customer is whose order it is; nobody if she was erased.
+// customer returns the order's customer, or zero if they were erased.
 func (x *replacement) customer(e *Offers) (who coupon.ID) {
 	for i := range x.was {
 		if who == (coupon.ID{}) {
@@ -111,7 +109,7 @@ func (x *replacement) customer(e *Offers) (who coupon.ID) {
 	return who
 }
 
-// redeemables are the codes that the order has from now on.
+// redeemables returns the order's codes after the change.
 func (x *replacement) redeemables(e *Offers) (all []wire.Redeemable) {
 	if x.req.Redeemables.Set {
 		return x.req.Redeemables.Value
@@ -119,7 +117,7 @@ func (x *replacement) redeemables(e *Offers) (all []wire.Redeemable) {
 	for i := range x.was {
 		rec := &x.was[i].rec
 		if slices.ContainsFunc(x.was[:i], func(w usedCode) bool { return w.isOf(rec.ID.Slot, rec.Ordinal) }) {
-			continue // it was redeemed by several requests
+			continue // redeemed by several requests
 		}
 		one := wire.Redeemable{Object: wire.ObjectVoucher, ID: e.VoucherID(rec.ID.Slot, rec.Ordinal)}
 		if IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
@@ -134,7 +132,7 @@ func (w *usedCode) isOf(slot uint16, ordinal uint32) bool {
 	return w.rec.ID.Slot == slot && w.rec.Ordinal == ordinal
 }
 
-// compose finds out what the order is to be, and what was paid for it as it was.
+// compose computes the new order and the amount paid for the old one.
 func (x *replacement) compose(e *Offers, c *core.Call) error {
 	shown, err := e.ShowOrder(x.order)
 	if err != nil {
@@ -161,7 +159,7 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 		return HistoryError(c, err)
 	}
 	x.before = priced{was.Amount.Value, saidAmount(&wire.Order{Items: was.Items})}
-	if !x.order.IsNumbered() { // answers go on to say which order it is
+	if !x.order.IsNumbered() { // so that responses still identify the order
 		was.ID = e.core.Secret.FormatID(coupon.PrefixOrder, x.order.ID)
 	}
 	x.now = was
@@ -177,7 +175,8 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 	return x.composeSale(e, c)
 }
 
-// notAsRead is what a request says beyond a copy of the order: the amount of that has the goods that came back.
+// notAsRead drops an amount that was merely echoed from a response, because it includes returned
+// items.
 func notAsRead(said *wire.Order, shown *wire.OrderCalculated) *wire.Order {
 	isCopy := said.ID != "" || slices.ContainsFunc(said.Items, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
 	if !isCopy || !shown.ReturnedAmount.Set || said.Amount.Value != shown.Amount {
@@ -188,7 +187,7 @@ func notAsRead(said *wire.Order, shown *wire.OrderCalculated) *wire.Order {
 	return &own
 }
 
-// keepGifts puts what was free and is paid for by now into the order, as goods that she has bought.
+// keepGifts adds formerly free items that the customer has since been charged for.
 func (x *replacement) keepGifts(gifts []wire.OrderItem) {
 	o := x.now
 	for _, gift := range gifts {
@@ -202,8 +201,9 @@ func (x *replacement) keepGifts(gifts []wire.OrderItem) {
 	}
 }
 
-// rolledBack is what rollbacks gave back since the customer paid, but for goods that came back. A rollback asks for nothing, so
-// the next change does: else a shop would refund what it never got. What codes had added to the order nobody pays.
+// rolledBack returns the amount rolled back since payment, excluding returns and free items. A
+// rollback charges nothing, so the next change must, or the shop would refund money it never
+// received.
 func (x *replacement) rolledBack(e *Offers, lines []wire.OrderItemCalculated) (sum int64, err error) {
 	last := lastReturn(x.sold, nil)
 	p, err := e.paymentOf(x.p.Ordinal, x.order.Name, x.sold, last)
@@ -226,8 +226,8 @@ func (x *replacement) rolledBack(e *Offers, lines []wire.OrderItemCalculated) (s
 	return sum, err
 }
 
-// base is the order as a request would say it, without the goods that came back. told has its lines and its amount, unless
-// it is nil.
+// base returns the current order in request form, net of returns. A non-nil first argument
+// overrides its lines and amount.
 func (x *replacement) base(told *storedOrder, returned int64) (*wire.Order, error) {
 	var newest *storedOrder
 	for i := range x.order.Redemptions {
@@ -265,7 +265,7 @@ func (x *replacement) base(told *storedOrder, returned int64) (*wire.Order, erro
 	return out, x.order.leaveReturned(out, returned)
 }
 
-// bought are the lines without what codes have put into them.
+// bought returns the lines without discounts or free units.
 func (s *storedOrder) bought() []wire.OrderItem {
 	items := withoutDiscounts(slices.Clone(s.items))
 	for i := range items {
@@ -280,8 +280,8 @@ func (s *storedOrder) bought() []wire.OrderItem {
 	return items
 }
 
-// leaveReturned takes the goods that came back out of the lines, and what they cost out of the amount. Where no line says
-// that, it is what was given back for them.
+// leaveReturned removes returned items and their cost from o. If the lines have no prices, it
+// subtracts the refund instead.
 func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
 	returned, rest, err := returnedLines(on)
 	if err != nil {
@@ -294,7 +294,7 @@ func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
 		r := &returned[i]
 		k, ok := r.from(len(o.Items), func(i int) *wire.OrderItem { return &o.Items[i] })
 		if !ok {
-			continue // a code had added it
+			continue // added by a code
 		}
 		known = known && (o.Items[k].Amount.Set || o.Items[k].Price.Set)
 		if it, some := lessUnits(o.Items[k], r.units); some {
@@ -305,7 +305,7 @@ func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
 	}
 	if known {
 		givenBack = before - saidAmount(&wire.Order{Items: o.Items})
-		if o.Amount.Value < before { // each line has its part of what the shop took off
+		if o.Amount.Value < before { // prorate the shop's own discount
 			givenBack, _ = coupon.MulDivHalfUp(givenBack, o.Amount.Value, before)
 		}
 		if rest {
@@ -316,8 +316,8 @@ func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
 	return nil
 }
 
-// edit writes what the request says over what the order was. What the order costs beside its lines stays, unless the
-// request says its amount.
+// edit applies the request to the order. Charges outside the lines are preserved unless the request
+// sets the amount.
 func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 	o := x.now
 	switch {
@@ -345,13 +345,13 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 		o.Items = e.atPricesOf(x.p, withoutReturned(said.Items), o.Items, true)
 		priced := e.pricedItems(x.p, withoutDiscounts(o.Items), cmp.Or(o.Currency, x.p.Currency))
 		now := saidAmount(&wire.Order{Items: priced})
-		if beside < 0 && now < before { // what the shop took off itself goes with the lines
+		if beside < 0 && now < before { // prorate the shop's own discount
 			off, _ := coupon.MulDivHalfUp(-beside, now, before)
 			beside = -off
 		}
 		o.Amount = wire.Some(now + beside)
 		if slices.ContainsFunc(priced, func(it wire.OrderItem) bool { i := toItem(&it); return !i.HasAmount && !i.HasPrice && i.Quantity > 0 }) {
-			o.Amount = wire.Opt[int64]{} // it is refused, unless the request says the amount
+			o.Amount = wire.Opt[int64]{} // declined unless the request sets the amount
 		}
 	}
 	if said.Amount.Set {
@@ -360,8 +360,8 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 	return nil
 }
 
-// composeSale has what the shop has written down of the order follow. Where nothing is redeemed any more, that is all
-// there is of it.
+// composeSale builds the updated order record. If no redemptions remain, it is the order's only
+// record.
 func (x *replacement) composeSale(e *Offers, c *core.Call) error {
 	ch := &OrderChange{Ref: string(x.order.Name), Req: &wire.OrderPut{Order: wire.Order{Status: x.now.Status, Items: x.now.Items, Amount: x.now.Amount, Metadata: x.now.Metadata}}, ID: x.id, anew: true}
 	var err error

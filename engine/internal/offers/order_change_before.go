@@ -9,11 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A change gives the redemptions of an order new ids. Two things stay with the old ones: the answers that redemptions, returns
-// and rollbacks got, and points that were spent.
+// An order change gives redemptions new IDs. Idempotency receipts and spent points stay with the
+// old ones.
 
-// answeredBefore finds what a key was answered with for a redemption that a change has replaced since, on the way from the one
-// that the caller names to the one that has its place now. nil is nothing. goods: it is the key of a return.
+// answeredBefore searches the chain of replaced redemptions from id for the receipt of a rollback
+// or return. It returns nil if there is none.
 func answeredBefore(g *core.ShardGroup, id coupon.ID, key coupon.Hash, goods bool) (*shard.Record, error) {
 	for range replacementsMax {
 		next, err := nextOf(g, id, goods)
@@ -46,8 +46,8 @@ func reversalReceipt(g *core.ShardGroup, kind shard.Kind, of coupon.ID, key coup
 	return rec, nil
 }
 
-// findReplaced finds the answer for a request without a key that comes again after a change has taken its codes off the order.
-// It redeems anew only when the order was rolled back since.
+// findReplaced finds the receipt of a keyless request that is resent after a change removed its
+// codes. It redeems again only if the order was rolled back since.
 func (ld *loader) findReplaced() error {
 	if ld.receipt != nil || ld.known.order == nil || !once(&ld.id) || ld.id.IsKeyed() || ld.req.Past {
 		return nil
@@ -73,7 +73,7 @@ func (ld *loader) findReplaced() error {
 	return nil
 }
 
-// allStand reports that none of the requests was rolled back as a whole.
+// allStand reports whether none of the requests was fully rolled back.
 func allStand(g *core.ShardGroup, requests ...coupon.ID) (bool, error) {
 	for _, id := range requests {
 		var rec shard.Record
@@ -91,7 +91,7 @@ func allStand(g *core.ShardGroup, requests ...coupon.ID) (bool, error) {
 	return true, nil
 }
 
-// requestOf is the redemption that stands for all codes of the request.
+// requestOf returns the ID of red's parent, or its own if it has none.
 func requestOf(red *shard.Record) coupon.ID {
 	if red.Flags&shard.RecordChild != 0 {
 		return red.Ref
@@ -99,8 +99,8 @@ func requestOf(red *shard.Record) coupon.ID {
 	return red.ID
 }
 
-// answeredBefore finds what the key of a return was answered with before the order was changed. Of several requests on one
-// order any may have been the parent of its returns.
+// answeredBefore finds a return's receipt from before an order change. It may be attached to any
+// request on the order.
 func (r *GoodsReturn) answeredBefore(ctx context.Context, named coupon.ID) (*shard.Record, error) {
 	if r.C.Key == "" || !IsChange(r.named.parent) {
 		return nil, nil
@@ -121,8 +121,8 @@ func (r *GoodsReturn) answeredBefore(ctx context.Context, named coupon.ID) (*sha
 	return nil, nil
 }
 
-// pointsBefore are the points that stand of requests whose codes a change has replaced. Who rolls back all that the change
-// has redeemed means them, too.
+// pointsBefore returns the point redemptions of the requests that change replaced. A full rollback
+// of the change includes them.
 func (e *Offers) pointsBefore(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record) (spent []coupon.ID, err error) {
 	if change.Kind != shard.KindOrder || !IsChange(change) || change.Project != c.Caller.Project {
 		return nil, nil
@@ -147,7 +147,8 @@ func (e *Offers) pointsBefore(ctx context.Context, c *core.Call, g *core.ShardGr
 	return spent, OrNil(c, err)
 }
 
-// rollbackPoints gives them back. A retry gets the same answers, and does what is missing.
+// rollbackPoints rolls back those points. A retry replays finished rollbacks and completes the
+// rest.
 func (e *Offers) rollbackPoints(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record, req *wire.RollbackRequest) (back []wire.Rollback, err error) {
 	if req.Amount.Set {
 		return nil, nil
@@ -169,10 +170,10 @@ func (e *Offers) rollbackPoints(ctx context.Context, c *core.Call, g *core.Shard
 	return back, nil
 }
 
-// isOvertaken reports that something was redeemed on the order, or given back, since the change began to read it. Another
-// change gives back all that it had.
+// isOvertaken reports whether the order gained a redemption or rollback since it was read. That
+// covers other changes, which roll back everything.
 func (x *replacement) isOvertaken(ctx context.Context, e *Offers, c *core.Call) (bool, error) {
-	if _, err := x.g.Log.ReadIndex(ctx); err != nil { // an entry that was seen in part is applied as a whole
+	if _, err := x.g.Log.ReadIndex(ctx); err != nil { // wait for a partly applied entry
 		return false, core.Replication(c, err)
 	}
 	if x.g.State.LastSeq() == x.seen {

@@ -110,7 +110,6 @@ func (ch changeCheckout) Command() ([]byte, error) {
 	return ch.setCommand(shard.AppendReplace(shard.AppendHeader(ch.buf.command[:0], &h), body))
 }
 
-// command is the body of the command, around the order that redeems.
 func (x *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
 	out := &shard.Replace{Order: *q, BackUntil: x.until, Sale: x.sale, SaleSlot: x.slot}
 	for i := range x.was {

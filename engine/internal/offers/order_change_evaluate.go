@@ -8,16 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// What a code gives that an order had before it changed. It has the terms of the day on which it came to the order:
+// A code that stays on a changed order retains its original terms:
 //
-//   - What its rules ask of the order is asked again. What they ask of the customer, the day or the way of selling was
-//     answered then. If one is not met any more, the code takes nothing, and stays used until a change leaves it out.
-//   - If it could not take more today, since it is over, switched off, deleted or its budget is spent, it takes at most
-//     what it takes now. So an exchange at the same price costs nothing, and nobody gets more at a price that has ended.
-//   - A gift card pays at most what it pays now, unless the request names it: then it pays what it can.
-//     Without its PIN that is no more than now.
+//   - Only conditions on the order are checked again. If one fails, the code deducts nothing but
+//     stays used until a change removes it.
+//   - If the code is expired, disabled, deleted or out of budget, its discount cannot grow. An
+//     exchange at the same price is still free.
+//   - A gift card pays no more than before, unless the request names it and supplies any required
+//     PIN.
 
-// leaveReplaced finds the codes that stay, and takes what the order has taken out of what was read.
+// leaveReplaced marks the retained codes and subtracts the order's usage from the loaded state.
 func (ld *loader) leaveReplaced() {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
@@ -31,7 +31,7 @@ func (ld *loader) leaveReplaced() {
 			ld.leaveMeters(p, &w.rec, back, counted)
 			if v := &p.Look.View; v.Found && w.isOf(v.Slot, v.Ordinal) {
 				if ld.leaveCode(v, &w.rec, back); w.past && w.isCard() {
-					v.Balance += w.left // which only a change gives back
+					v.Balance += w.left // only an order change refunds an imported payment
 				}
 				p.stay(w)
 			}
@@ -39,7 +39,7 @@ func (ld *loader) leaveReplaced() {
 	}
 }
 
-// stay notes that the order had the code. It may have been redeemed by several requests.
+// stay adds one of the order's earlier redemptions of the code.
 func (p *redeemable) stay(w *usedCode) {
 	if p.was != nil {
 		p.was.left += w.left
@@ -50,12 +50,12 @@ func (p *redeemable) stay(w *usedCode) {
 	was := *w
 	if p.was = &was; was.discount != nil {
 		p.discount = was.discount
-	} else if !was.isCard() { // which it was is not known: it was not kept with an order without lines
+	} else if !was.isCard() { // orders without lines do not store the discount
 		was.bound = p.campaign != nil && p.campaign.Updated > was.since || p.Look.View.Updated > was.since
 	}
 }
 
-// addLines adds what another redemption of the code took off the lines.
+// addLines merges the line discounts of another redemption of the code.
 func (w *usedCode) addLines(lines []lineOff) {
 	w.lines = slices.Clone(w.lines)
 	for _, l := range lines {
@@ -68,7 +68,7 @@ func (w *usedCode) addLines(lines []lineOff) {
 	}
 }
 
-// applyAgain is apply for a code that stays.
+// applyAgain is Evaluation.apply for a retained code.
 func (ev *Evaluation) applyAgain(p *part) {
 	ev.lendGiven(p)
 	ev.beforeCode(p)
@@ -80,7 +80,7 @@ func (ev *Evaluation) applyAgain(p *part) {
 		ev.discountAgain(p)
 	}
 	if o := p.facts.Evaluated; len(ev.stack.Steps()) == steps && (aboutOrder(o) || ev.req.Sold && o == coupon.InvalidAmount || ev.priced != coupon.OK) {
-		p.check = shard.Check{Outcome: o, Refuses: true} // nobody can say what the order costs
+		p.check = shard.Check{Outcome: o, Refuses: true} // the order cannot be priced
 		return
 	}
 	ev.countOrder(p)
@@ -92,7 +92,6 @@ func (ev *Evaluation) applyAgain(p *part) {
 	}
 }
 
-// discountAgain takes off what the code gives the order as it is now.
 func (ev *Evaluation) discountAgain(p *part) {
 	if p.was.past {
 		ev.discountAsInThePast(p)
@@ -125,7 +124,7 @@ func (ev *Evaluation) discountByTerms(p *part) {
 
 func (p *part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step.Order, step.Taken() }
 
-// payAgain has a card pay what it did, or what it can where the request names it.
+// payAgain repeats a card's payment, or recomputes it if the request names the card.
 func (ev *Evaluation) payAgain(p *part) {
 	if ev.replaces.req.Redeemables.Set || ev.takesNoCard() {
 		p.facts.Evaluated = ev.payCredits(p)
@@ -141,7 +140,7 @@ func (ev *Evaluation) payAtMost(p *part, most int64) {
 	p.use.GiftMax, p.use.GiftAsked = p.use.Gift, 0
 }
 
-// meetsAgain asks what the rules of the day want of the order.
+// meetsAgain checks the order against the rules in effect at the original redemption.
 func (ev *Evaluation) meetsAgain(p *part) bool {
 	for i := range p.rules {
 		rules := p.ruleOfThen(ev.E, &p.rules[i], p.was.since)
@@ -157,9 +156,9 @@ func (ev *Evaluation) meetsAgain(p *part) bool {
 	return true
 }
 
-// keepOrTakeMore decides whether the code stays as it was counted, or takes more and is asked what every code is asked.
-// Its use is counted where it was in both cases, but one of the past was not counted: it needs a use to take more. steps are
-// those before its own, which a card that is refused does not have.
+// keepOrTakeMore preserves a code's usage if it deducts no more than before, and otherwise runs the
+// usual checks. Its use is not counted again, except for an imported redemption, which never
+// counted. steps is the number of preceding steps; a declined card adds none.
 func (ev *Evaluation) keepOrTakeMore(p *part, steps int) {
 	ofOrder := !p.was.past && (p.countsOrder(false) || p.was.ofOrder)
 	hasStep := len(ev.stack.Steps()) > steps
@@ -208,14 +207,14 @@ func (ev *Evaluation) keepOrTakeMore(p *part, steps int) {
 		}
 		p.fillStep(ev.lastStep())
 	}
-	if p.keep(); ofOrder { // what the order costs now has to fit
+	if p.keep(); ofOrder { // the new order amount must fit the budget
 		p.use.Takes = takes
 		p.check, p.take = shard.ExamineTakes(&p.facts, &p.use, found)
 		p.take = p.placeOf(takes, p.take)
 	}
 }
 
-// placeOf is the place among all limits of the code, from 1, of one among some of them; 0 for none.
+// placeOf maps a 1-based index in some to one in all of p's limits. 0 means none.
 func (p *part) placeOf(some []shard.Take, take uint8) uint8 {
 	if take == 0 {
 		return 0
@@ -224,7 +223,7 @@ func (p *part) placeOf(some []shard.Take, take uint8) uint8 {
 	return uint8(slices.IndexFunc(p.takes, func(t shard.Take) bool { return t.Meter == one.Meter && t.Measure == one.Measure }) + 1)
 }
 
-// keep has the code stay as it was counted, whatever became of it since.
+// keep preserves the code's counted usage regardless of its current state.
 func (p *part) keep() {
 	p.check, p.take = shard.Check{}, 0
 	p.use.Keeps, p.use.Takes, p.use.BasisMask, p.use.BasisVersion = true, nil, 0, 0

@@ -7,11 +7,12 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// Which lines of a changed order a code that stays is for, and which of them have its discount if it may take no more than
-// it did. A return refunds what was paid for a line, so the discount stays with the goods that it was given for.
+// This file assigns a retained code's discount to the lines of a changed order. A return refunds
+// what was paid for a line, so the discount must follow the items it was granted for.
 
-// followExchanges has the code be for another size of what it was for, at the same price, though the product has left its
-// collection since. What she buys in addition, or had at its full price already, is no exchange.
+// followExchanges extends the discount to a variant exchanged at the same price, even if the
+// product has left its collection. Additional items, and items already on the order, are not
+// exchanges.
 func (ev *Evaluation) followExchanges(p *part) {
 	for i := 0; p.was.discount != nil && i < len(ev.cart.order.Items); i++ {
 		it := &ev.cart.order.Items[i]
@@ -23,7 +24,6 @@ func (ev *Evaluation) followExchanges(p *part) {
 	}
 }
 
-// unitsOf is how many of a thing the lines have.
 func unitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
 	for i := range lines {
 		if lines[i].IsSame(thing) {
@@ -33,8 +33,8 @@ func unitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
 	return units
 }
 
-// spareAdded has the code not be for a line that says itself that it is outside of its collection, only because another
-// line of that name is inside.
+// spareAdded keeps the discount off a line outside its collection that shares a name with a line
+// inside.
 func (ev *Evaluation) spareAdded(p *part) {
 	if p.was.discount == nil {
 		return
@@ -46,14 +46,14 @@ func (ev *Evaluation) spareAdded(p *part) {
 	p.discount = p.discount.ByLine(ev.cart.order.Items, today)
 }
 
-// offBefore is what the code took off the lines before the change: where they are there still, or others have their place.
+// offBefore maps the code's previous line discounts to the same lines or their replacements.
 func (ev *Evaluation) offBefore(p *part) []int64 {
 	o := ev.cart.orNil()
 	if o == nil {
 		return nil
 	}
 	had := make([]int64, len(o.Items))
-	taken := make([]bool, len(o.Items)) // by another line of then
+	taken := make([]bool, len(o.Items)) // already matched
 	gone := ev.replaces.goneOf(p.was.lines, o.Items)
 	for k, line := range p.was.lines {
 		i, ok := lineLike(line.of, len(o.Items), func(i int) promo.Item {
@@ -74,19 +74,18 @@ func (ev *Evaluation) offBefore(p *part) []int64 {
 	return had
 }
 
-// isSizeOf reports a line of the same product.
 func isSizeOf(it, of *promo.Item) bool {
 	return it.ProductID != "" && (of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, of.ProductID))
 }
 
-// goneUnits are units of a line that a change takes out of the order, and what a code took off them.
+// goneUnits are units that a change removes from a line, with their discount.
 type goneUnits struct {
 	of         *promo.Item
 	units, off int64
-	line       int // that has the other units; -1 for none
+	line       int // of the remaining units, or -1
 }
 
-// goneOf finds them for each line that a code took something off.
+// goneOf returns the removed units of each discounted line.
 func (x *replacement) goneOf(lines []lineOff, now []promo.Item) []goneUnits {
 	gone := make([]goneUnits, len(lines))
 	for k, line := range lines {
@@ -98,13 +97,12 @@ func (x *replacement) goneOf(lines []lineOff, now []promo.Item) []goneUnits {
 		}
 		gone[k] = goneUnits{of: line.of, units: max(min(units, line.of.Quantity), 0), line: -1}
 		if gone[k].units > 0 {
-			gone[k].off, _ = coupon.MulDivHalfUp(line.off, gone[k].units, line.of.Quantity) // a part of it fits
+			gone[k].off, _ = coupon.MulDivHalfUp(line.off, gone[k].units, line.of.Quantity) // cannot overflow
 		}
 	}
 	return gone
 }
 
-// cameOf is how many units of each line the change adds.
 func (x *replacement) cameOf(now []promo.Item) []int64 {
 	came := make([]int64, len(now))
 	for i := range now {
@@ -113,7 +111,7 @@ func (x *replacement) cameOf(now []promo.Item) []int64 {
 	return came
 }
 
-// unitsBefore is how many of a thing were redeemed on, and have not come back.
+// unitsBefore counts an item's units before the change, net of returns.
 func (x *replacement) unitsBefore(thing *promo.Item) (units int64) {
 	for _, s := range x.sold {
 		if s.stands() {
@@ -128,7 +126,7 @@ func (x *replacement) unitsBefore(thing *promo.Item) (units int64) {
 	return max(units, 0)
 }
 
-// passOn gives what was taken off units that are gone to units that came, one for one, where the line fits.
+// passOn moves the discount of removed units to matching added units, one for one.
 func passOn(gone []goneUnits, came, had []int64, fits func(of *promo.Item, line int) bool) {
 	for k := range gone {
 		g := &gone[k]
@@ -137,7 +135,7 @@ func passOn(gone []goneUnits, came, had []int64, fits func(of *promo.Item, line 
 			if units == 0 || !fits(g.of, i) {
 				continue
 			}
-			off, _ := coupon.MulDivHalfUp(g.off, units, g.units) // a part of it fits
+			off, _ := coupon.MulDivHalfUp(g.off, units, g.units) // cannot overflow
 			g.units, g.off, came[i], had[i] = g.units-units, g.off-off, came[i]-units, had[i]+off
 			if g.line >= 0 {
 				had[g.line] -= off

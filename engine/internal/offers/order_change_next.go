@@ -13,14 +13,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a change of an order costs, and how the redemptions of before lead to those of now. Shops have stored their ids:
-// who rolls one back, or returns goods by it, means the one that has its place.
+// This file computes the amounts due for a change and links old redemption IDs to new ones. Shops
+// store the old IDs, so rollbacks and returns follow these links.
 
-// dues are what the customer and her gift cards have to pay after a change, below zero what they get back.
+// dues are the amounts that the customer and their gift cards owe after a change. Negative values
+// are refunds.
 type dues struct {
 	difference, credits int64
-	back                int64 // of both: what rollbacks had given back
-	spent               int64 // of sold gift cards that end
+	back                int64 // the part caused by earlier rollbacks
+	spent               int64 // from sold gift cards that are cancelled
 }
 
 // due compares the evaluated order with what was paid for it.
@@ -62,13 +63,13 @@ func duesOf(rec *shard.Record) (d dues, ok bool) {
 	return dues{difference, credits, back, spent}, true
 }
 
-// IsChange reports a record by which a redeemed order was changed.
+// IsChange reports whether rec was written by an order change.
 func IsChange(rec *shard.Record) bool {
 	_, due := duesOf(rec)
 	return due || rec.IsChanged()
 }
 
-// expected refuses a change that costs another amount than the caller has asked the customer for.
+// expected rejects a change whose cost differs from the request's difference_due.
 func (x *replacement) expected(c *core.Call, ev *Evaluation) error {
 	want, ok := x.req.DifferenceDue.Get()
 	if got := x.due(ev).difference; ok && got != want {
@@ -77,7 +78,7 @@ func (x *replacement) expected(c *core.Call, ev *Evaluation) error {
 	return nil
 }
 
-// withChange adds to the details of the whole what only a change says.
+// withChange appends a change's reason, amounts due and order name to the parent's details.
 func (ev *Evaluation) withChange(details []byte) []byte {
 	if ev.replaces == nil {
 		return details
@@ -87,7 +88,7 @@ func (ev *Evaluation) withChange(details []byte) []byte {
 	return ev.buf.details
 }
 
-// withOrderName says which order it is, where that has no number.
+// withOrderName identifies a changed order that has no source ID.
 func (in *input) withOrderName(details []byte) []byte {
 	if in.replaces == nil || in.replaces.order.IsNumbered() {
 		return details
@@ -120,14 +121,14 @@ func (e *Offers) answerChange(ctx context.Context, c *core.Call, g *core.ShardGr
 	return err
 }
 
-// replacementsMax bounds how often an order was changed.
+// replacementsMax bounds the chain of changes that is followed.
 const replacementsMax = 1 << 12
 
-// nowOf leads from a redemption, of one code or of several, to the one that has its place by now. One whose code has left
-// its order leads nowhere else.
+// nowOf returns the redemption that currently replaces id. The chain ends where its code left the
+// order.
 func nowOf(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) { return follow(g, id, false) }
 
-// saleNow is nowOf for whoever means the goods: those of a code that has left the order are still there.
+// saleNow is like nowOf, but follows the order even after the code left it.
 func saleNow(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) { return follow(g, id, true) }
 
 func follow(g *core.ShardGroup, id coupon.ID, goods bool) (coupon.ID, error) {
@@ -152,7 +153,7 @@ func nextOf(g *core.ShardGroup, id coupon.ID, goods bool) (next coupon.ID, err e
 		if len(codes) == 0 {
 			return next, nil
 		}
-		for _, code := range codes { // all that stood were replaced together
+		for _, code := range codes { // all active children were replaced together
 			if ok, err := Event(g, code, &red); !ok {
 				return next, errors.Join(node.ErrHistory, err)
 			}
@@ -170,7 +171,7 @@ func nextOf(g *core.ShardGroup, id coupon.ID, goods bool) (next coupon.ID, err e
 	case !goods || by.Next != (coupon.ID{}) || err != nil:
 		return by.Next, err
 	case by.By == (coupon.ID{}) && back.Flags&shard.RecordEnd != 0 && red.Flags&shard.RecordChild != 0:
-		return nextOf(g, red.Ref, true) // it was rolled back alone: the other codes know what became of the order
+		return nextOf(g, red.Ref, true) // rolled back alone; follow its siblings
 	}
 	return by.By, nil
 }
@@ -183,7 +184,7 @@ func replacedBy(g *core.ShardGroup, red, back *shard.Record) (by shard.Replaced,
 	return by, nil
 }
 
-// FirstOf follows a redemption back through the changes of its order to the one by which its code came to it.
+// FirstOf returns the original redemption that red descends from, and its time.
 func FirstOf(g *core.ShardGroup, red *shard.Record) (id coupon.ID, since int64, err error) {
 	id, since = red.ID, red.Stamp
 	for from := red.GoesOnFrom(); from != (coupon.ID{}); {

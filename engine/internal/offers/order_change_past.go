@@ -8,19 +8,20 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// A change of an order with redemptions from before the shop moved here (redeem_past.go). Nobody knows their terms, only what
-// they took:
+// Imported redemptions have amounts but no terms. When their order changes:
 //
-//   - A discount takes no more than it did, and less by the same part as the goods cost less, as in a return. No rule is asked.
-//   - A code that takes no more stays of the past, and so takes no use and no budget. A card gets back what it pays less.
-//   - A card that is to pay more is redeemed now, for all that it pays. If it cannot be, it pays what it did.
+//   - A discount never grows, and shrinks in proportion to the items, as in a return. No rules are
+//     checked.
+//   - A code that deducts no more stays imported and consumes no use or budget. A card is refunded
+//     the difference.
+//   - A card that should pay more is redeemed for the full amount. If that fails, it pays the same
+//     as before.
 
-// priced is what an order costs, and what its lines do.
 type priced struct{ amount, lines int64 }
 
-// toldOfThePast finds the order as its redemptions of the past have it, where that costs less than the shop wrote down: by
-// discounts and cards that are not known here, and by refunds. untold is how much less. The customer has not paid that, so no
-// change refunds it. told is nil where the shop's own word holds.
+// toldOfThePast returns the order according to its imported redemptions, and the shortfall from the
+// stored amount. That stems from discounts, cards and refunds unknown to Scrip; it was never paid,
+// so no change refunds it. The order is nil if the stored one applies.
 func (x *replacement) toldOfThePast(e *Offers, c *core.Call) (told *storedOrder, untold int64, err error) {
 	for _, s := range x.sold {
 		if s.parent.IsPast() && s.stands() && (told == nil || s.Order.Amount > told.Order.Amount) {
@@ -36,7 +37,7 @@ func (x *replacement) toldOfThePast(e *Offers, c *core.Call) (told *storedOrder,
 		return nil, 0, HistoryError(c, err)
 	}
 	switch {
-	case begun.Kind == shard.KindSale && begun.Order != sale.Order: // the shop has said another amount since
+	case begun.Kind == shard.KindSale && begun.Order != sale.Order: // the shop has since set another amount
 		return nil, 0, nil
 	case told.Order.Amount == 0:
 		return nil, 0, core.Refused(c, coupon.OrderRules, "The imported order has no paid amount. Set its amount with PUT /v1/orders/{id}, then change it")
@@ -44,7 +45,7 @@ func (x *replacement) toldOfThePast(e *Offers, c *core.Call) (told *storedOrder,
 	return told, sale.Order - told.Order.Amount, nil
 }
 
-// discountAsInThePast takes off what is left of a discount of the past.
+// discountAsInThePast applies the prorated remainder of an imported discount.
 func (ev *Evaluation) discountAsInThePast(p *part) {
 	before, now := ev.replaces.before.amount, ev.cart.order.Amount
 	if lines := ev.cart.order.Items; ev.replaces.before.lines > 0 && len(lines) > 0 {
@@ -55,7 +56,7 @@ func (ev *Evaluation) discountAsInThePast(p *part) {
 	}
 	off := p.was.left
 	if now < before {
-		off, _ = coupon.MulDivHalfUp(off, now, before) // a part of it fits
+		off, _ = coupon.MulDivHalfUp(off, now, before) // cannot overflow
 	}
 	p.discount = ev.pastDiscount(off)
 	if off == 0 || ev.stack.Discount(p.discount) != coupon.OK {
@@ -63,7 +64,7 @@ func (ev *Evaluation) discountAsInThePast(p *part) {
 	}
 }
 
-// keepPast marks the details of a redemption that has the place of one of the past, and takes no more.
+// keepPast carries the import mark over to a replacement that deducts no more.
 func (p *part) keepPast(details []byte) []byte {
 	if p.was == nil || !p.was.past || !p.use.Keeps {
 		return details
@@ -72,7 +73,7 @@ func (p *part) keepPast(details []byte) []byte {
 	return shard.AppendPast(details, placed)
 }
 
-// WasChanged reports an order that was changed together with what it had redeemed.
+// WasChanged reports whether an order change replaced the order's redemptions.
 func (o *ShopOrder) WasChanged() bool {
 	return slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.Replaced || IsChange(&on.Rec) })
 }

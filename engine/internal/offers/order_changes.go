@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OrderChanges lists when a redeemed order was changed or goods of it came back, and what was due for that, from the first to the newest.
+// OrderChanges lists an order's changes and returns with their amounts due, oldest first.
 func (e *Offers) OrderChanges(ctx context.Context, c core.Call, ref string) (*wire.List[wire.OrderChanged], error) {
 	_, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -51,8 +51,8 @@ func (e *Offers) OrderChanges(ctx context.Context, c core.Call, ref string) (*wi
 	return out, nil
 }
 
-// salesOf is all that an order has redeemed. It also goes from each redemption to what has replaced it: an order does not list a change
-// after which no code is left. replaced is what each change has taken the place of.
+// salesOf returns an order's redemptions, including changes that left no code, which the order does
+// not list. replaced maps each change to its predecessor.
 func salesOf(o *ShopOrder) (all []RedeemedOn, replaced map[coupon.ID]*RedeemedOn, err error) {
 	all, replaced = slices.Clone(o.Redemptions), map[coupon.ID]*RedeemedOn{}
 	for i := range o.Redemptions {
@@ -72,7 +72,7 @@ func salesOf(o *ShopOrder) (all []RedeemedOn, replaced map[coupon.ID]*RedeemedOn
 	return all, replaced, nil
 }
 
-// changeOf renders the change by which an order has redeemed anew, in place of was; nil for a record that is none.
+// changeOf renders the change that replaced was, or nil if rec is not a change.
 func (e *Offers) changeOf(rec *shard.Record, was *RedeemedOn) (*wire.OrderChanged, error) {
 	due, ok := duesOf(rec)
 	if !ok {
@@ -98,7 +98,7 @@ func (e *Offers) changeOf(rec *shard.Record, was *RedeemedOn) (*wire.OrderChange
 	return out, err
 }
 
-// returnsOf renders the returns of goods that a redemption has sold, the newest first.
+// returnsOf renders a redemption's returns, newest first.
 func (e *Offers) returnsOf(c *core.Call, on *RedeemedOn) (out []wire.OrderChanged, err error) {
 	var rec shard.Record
 	found, err := NewestReversal(on.G, shard.KindReturn, &on.Rec, &rec)
@@ -132,7 +132,8 @@ func (e *Offers) returnsOf(c *core.Call, on *RedeemedOn) (out []wire.OrderChange
 	return out, err
 }
 
-// linesLeft are the lines of an order less the units that came back, but for those of notYet. A line that is smaller by now has no amount.
+// linesLeft subtracts returned units, other than notYet, from lines. A reduced line loses its
+// amount.
 func linesLeft(lines []wire.OrderItem, back, notYet []int64) (left []wire.OrderItem) {
 	at := func(units []int64, i int) int64 {
 		if i < len(units) {
@@ -151,7 +152,7 @@ func linesLeft(lines []wire.OrderItem, back, notYet []int64) (left []wire.OrderI
 	return left
 }
 
-// replacementOf is the record of the change that has replaced a redemption; nil if none has.
+// replacementOf returns the change that replaced a redemption, or nil.
 func replacementOf(on *RedeemedOn) (*shard.Record, error) {
 	g := on.G
 	was, err := SaleOf(g, on.Rec.ID, on.Rec.Project)

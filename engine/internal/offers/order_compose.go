@@ -14,14 +14,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ComposeSale is the order as it is to be.
+// ComposeSale builds the order record that results from a write.
 func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, was *ShopOrder) (*shard.Sale, error) {
 	now, customer, err := was.said()
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
 	before, lines, in := now.Metadata, now.Items, now.Currency
-	if ch.anew && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) { // everything came back
+	// everything was returned
+	if ch.anew && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) {
 		now.Items = nil
 	}
 	redeemed, err := was.isRedeemed()
@@ -57,7 +58,8 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 	if now.Status == wire.OrderPaid || now.Status == wire.OrderFulfilled {
 		sale.Count = 1
 	}
-	cancelledBeforeTheMove := ch.Req.Past.Value || was.IsPast() && was.Sale != nil && was.Sale.IsCancelled() // and was given back there
+	// the previous system refunded it
+	cancelledBeforeTheMove := ch.Req.Past.Value || was.IsPast() && was.Sale != nil && was.Sale.IsCancelled()
 	sale.GivesBack = sale.Over && p.CancelRollsBack && !cancelledBeforeTheMove
 	cards, err := e.sellCards(c, p, ch, was, lines, now, sale)
 	if err != nil {
@@ -76,8 +78,8 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 	return sale, OrNil(c, err)
 }
 
-// newMetadata are the lines of a request, without metadata that a line of the order had before: a
-// newer schema does not stop the whole order from being sent back.
+// newMetadata strips metadata that the order's lines already had, so that a newer schema does not
+// reject a resent order.
 func newMetadata(said, before []wire.OrderItem) []wire.OrderItem {
 	out := slices.Clone(said)
 	for i := range out {
@@ -89,8 +91,7 @@ func newMetadata(said, before []wire.OrderItem) []wire.OrderItem {
 	return out
 }
 
-// said is what the shop said of an order up to now, with a redemption or by itself, and whose it
-// is.
+// said returns the order and its customer, from the order record or else its redemptions.
 func (o *ShopOrder) said() (*wire.Order, coupon.ID, error) {
 	if o.Sale == nil {
 		if len(o.Redemptions) == 0 {
@@ -104,7 +105,7 @@ func (o *ShopOrder) said() (*wire.Order, coupon.ID, error) {
 		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
 }
 
-// saidRedeeming is what redemptions have said of an order: without what its codes have added.
+// saidRedeeming derives the order from its redemptions, without free items.
 func (o *ShopOrder) saidRedeeming() (*wire.Order, coupon.ID, error) {
 	b, err := o.bought()
 	if err != nil {
@@ -121,7 +122,7 @@ func (o *ShopOrder) saidRedeeming() (*wire.Order, coupon.ID, error) {
 	return now, b.on.Rec.Customer, nil
 }
 
-// editOrder writes what a request says over what an order was.
+// editOrder applies req to an order.
 func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut, isSold bool) error {
 	if req.SourceID != "" && now.SourceID != req.SourceID {
 		return core.Field(c, wire.KeyInvalidOrder, "source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
@@ -154,8 +155,7 @@ func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, re
 	return nil
 }
 
-// withoutDiscounts are lines of an answer as the shop would say them: what codes did to them is
-// in the redemptions.
+// withoutDiscounts clears the response-only fields of lines. Discounts are stored with redemptions.
 func withoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
 	if !discountsSaid(items) {
 		return items
@@ -169,7 +169,7 @@ func withoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
 	return plain
 }
 
-// detailsOfSale is what a record keeps of an order, in ascending order of tags.
+// detailsOfSale encodes an order's details in ascending tag order.
 func detailsOfSale(c *core.Call, o *wire.Order) ([]byte, error) {
 	var items []byte
 	if len(o.Items) > 0 {

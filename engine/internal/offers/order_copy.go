@@ -11,11 +11,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Clients send whole orders back. A copy from before the order was paid would make it unpaid again,
-// so it is refused as an older copy of a code is (recent_edits.go). What an order was like when the
-// copy was read, its records say.
+// Clients send whole orders back, and a stale copy could mark a paid order as unpaid. It is
+// rejected like a stale copy of a code. The order's records provide its state at the time of the
+// copy.
 
-// orderTerms are what an older copy of an order must not undo.
+// orderTerms are the fields that a stale copy must not revert.
 type orderTerms struct {
 	Status, Currency string
 	Amount, Discount int64
@@ -29,14 +29,14 @@ func (o *ShopOrder) termsOf(rec *shard.Record) (t orderTerms, err error) {
 	if t.Status == "" {
 		t.Status = orderCreated
 	}
-	if len(o.Redemptions) == 0 { // else an answer shows what codes took off
+	if len(o.Redemptions) == 0 { // otherwise responses show the codes' discount
 		t.Discount = rec.Discount
 	}
 	return t, err
 }
 
-// guardOrder refuses a change that is an older copy of the order and would undo what was said of it
-// since. Shops have fields like created_at of their own: a copy has that of the order.
+// guardOrder rejects a stale copy that would revert later changes. A request counts as a copy only
+// if its created_at is the order's, since shops also send their own.
 func (e *Offers) guardOrder(c *core.Call, p *catalog.Project, was *ShopOrder, req *wire.OrderPut, sale *shard.Sale) error {
 	if !req.CreatedAt.Set || was.Sale == nil || was.Sale.ID == was.ID {
 		return nil
@@ -46,7 +46,7 @@ func (e *Offers) guardOrder(c *core.Call, p *catalog.Project, was *ShopOrder, re
 		return HistoryError(c, err)
 	}
 	if _, dated := begun.PastSince(); int64(req.CreatedAt.Value) != HappenedAt(&begun) || dated && !req.UpdatedAt.Set {
-		return nil // whoever brings orders along says each time when they were placed
+		return nil // imports send created_at with every write
 	}
 	now, err := was.termsOf(was.Sale)
 	next, err2 := was.termsOf(&shard.Record{Kind: shard.KindSale, Order: sale.Amount, Discount: sale.Discount, Currency: sale.Currency, Details: sale.Details})
@@ -59,7 +59,7 @@ func (e *Offers) guardOrder(c *core.Call, p *catalog.Project, was *ShopOrder, re
 	return e.GuardCopy(c, s, &req.Copied, next)
 }
 
-// orderSince is what was said of an order when a copy of it was read. False: somebody else has
+// orderSince returns the order's terms at the time of a copy, and false if another actor has
 // changed it since.
 func (e *Offers) orderSince(c *core.Call, p *catalog.Project, o *ShopOrder, copied wire.Time) (was []byte, own bool, err error) {
 	refs, all, err := e.Views.OrderChanges(p.Ordinal, o.Name)
@@ -76,7 +76,7 @@ func (e *Offers) orderSince(c *core.Call, p *catalog.Project, o *ShopOrder, copi
 			return nil, false, nil
 		}
 	}
-	if !found { // it was nothing but redeemed on
+	if !found { // the order had only redemptions
 		if len(o.Redemptions) == 0 {
 			return nil, false, nil
 		}

@@ -14,27 +14,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order is in the currency that the request says, else in the one that is known of it, else in the project's. As long as
-// something is redeemed on it, it keeps that.
+// An order's currency comes from the request, else the stored order, else the project. It is fixed
+// while the order has active redemptions.
 
-// knownOrder is what a redemption knows of the currency of its order.
+// knownOrder is the stored state of a request's order.
 type knownOrder struct {
 	currency string
-	kept     coupon.Currency // as currency, where something is redeemed in it
-	asked    bool            // the redemption rests on it
-	held     bool            // it was read for all offers that are tried
-	order    *ShopOrder      // nil where nothing is known of it
-	lined    *wire.Order     // that of the request with the lines that the shop has written down: see withLinesOf
-	// sellsCards: those lines have gift cards.
+	kept     coupon.Currency // set if the order has active redemptions
+	asked    bool            // the shard must verify that this is current
+	held     bool            // already loaded; reuse it
+	order    *ShopOrder      // nil if not stored
+	lined    *wire.Order     // the request's order with stored lines; see withLinesOf
+	// sellsCards is set if the stored lines include gift cards.
 	sellsCards bool
 }
 
-// orderCurrencyNamed is the currency of the order of the request; "" for the project's.
+// orderCurrencyNamed returns the order's currency, or "" for the project's.
 func (in *input) orderCurrencyNamed() string {
 	return cmp.Or(in.req.Order.Currency, in.known.currency)
 }
 
-// orderSaid is the order that the request means, with its currency.
+// orderSaid returns the request's order, completed from stored state.
 func (in *input) orderSaid() *wire.Order {
 	o := cmp.Or(in.paid.meant, in.known.lined, in.req.Order)
 	if o == nil || o.Currency == in.orderCurrencyNamed() {
@@ -45,7 +45,7 @@ func (in *input) orderSaid() *wire.Order {
 	return &own
 }
 
-// readKnownCurrency finds out in which currency the order of the request is known.
+// readKnownCurrency loads the stored order with its currency and lines.
 func (ld *loader) readKnownCurrency(ctx context.Context) error {
 	if ld.known.held {
 		return nil
@@ -85,12 +85,12 @@ func (ld *loader) readKnownCurrency(ctx context.Context) error {
 		return HistoryError(ld.C, err)
 	}
 	if kept {
-		ld.known.kept, _ = coupon.ParseCurrency(ld.known.currency) // a record has only known ones
+		ld.known.kept, _ = coupon.ParseCurrency(ld.known.currency) // stored currencies are valid
 	}
 	return nil
 }
 
-// keepUnseen is for who may not see the order: it is in the currency that the request says, and is not redeemed on in a second one.
+// keepUnseen prevents a caller that cannot see the order from redeeming on it in a second currency.
 func (ld *loader) keepUnseen(o *ShopOrder) error {
 	if ld.quote {
 		return nil
@@ -99,12 +99,11 @@ func (ld *loader) keepUnseen(o *ShopOrder) error {
 	if err != nil {
 		return HistoryError(ld.C, err)
 	}
-	ld.known.kept, _ = coupon.ParseCurrency(currency) // none where no record has an amount
+	ld.known.kept, _ = coupon.ParseCurrency(currency) // none if no record has an amount
 	return nil
 }
 
-// orderWritten reads an order by its name; nil where nothing is known of it. Of most orders that is so, which costs nothing
-// to find out.
+// orderWritten returns an order, or nil if it is not stored. That common case is cheap.
 func (e *Offers) orderWritten(ctx context.Context, c *core.Call, p *catalog.Project, name []byte, begun *RedeemedOn) (*ShopOrder, error) {
 	some, err := e.Views.HasOrder(p.Ordinal, name)
 	for i, g := range e.core.Shards {
@@ -159,8 +158,8 @@ func (e *Offers) orderOfLate(p *catalog.Project, name []byte, begun *RedeemedOn)
 	return o, o.settleCurrency(p)
 }
 
-// currency is what is known of it: what the shop said last, or what it is redeemed on in. home, the project's, may be there
-// because nobody said anything: then another one counts.
+// currency returns the currency of the order record or its redemptions. Any other currency
+// overrides home, which may be just the default.
 func (o *ShopOrder) currency(home string) (string, error) {
 	said := ""
 	if o.Sale != nil {
@@ -185,7 +184,7 @@ func (o *ShopOrder) currency(home string) (string, error) {
 	return said, nil
 }
 
-// settleCurrency has the order be in that, where the shop has written it down without a word of its currency.
+// settleCurrency applies that currency to an order that was stored without one.
 func (o *ShopOrder) settleCurrency(p *catalog.Project) error {
 	if o.Sale == nil {
 		return nil
@@ -197,7 +196,7 @@ func (o *ShopOrder) settleCurrency(p *catalog.Project) error {
 	return err
 }
 
-// isRedeemed reports whether a code or card stands that was redeemed on the order.
+// isRedeemed reports whether the order has an active redemption.
 func (o *ShopOrder) isRedeemed() (is bool, err error) {
 	err = o.EachCode(func(_ *shard.Record, _ int64, stands bool) error {
 		is = is || stands
@@ -206,16 +205,15 @@ func (o *ShopOrder) isRedeemed() (is bool, err error) {
 	return is, err
 }
 
-// currencyShown is the currency of the order of a record; "" where it had no amount.
+// currencyShown returns the currency of rec's order, or "" if it had no amount.
 func currencyShown(rec *shard.Record) string {
 	if currency := coupon.Currency(rec.Currency).String(); currency != "" {
 		return currency
 	}
-	return string(shard.DetailOf(rec.Details, shard.TagOrderCurrency)) // it was not the card's
+	return string(shard.DetailOf(rec.Details, shard.TagOrderCurrency)) // differs from the card's
 }
 
-// keepsCurrency refuses to put an order that is redeemed on into another currency: what was taken off it would be another
-// amount.
+// keepsCurrency rejects changing the currency of an order with active redemptions.
 func (o *ShopOrder) keepsCurrency(c *core.Call, was, now string) error {
 	if was == "" || was == now {
 		return nil

@@ -12,15 +12,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A code may put units into an order, such as a free mug. What they would cost is a part of what the code took off. It is a
-// part of what the order costs only where its lines have the mug: those of the shop, and of other requests, may not.
+// A code can add free units to an order. Their cost is part of its discount, but part of the order
+// amount only if the lines list them, which those of the shop or other requests may not.
 
-// addedUnits are units that a step has put into an order.
+// addedUnits are free units that a step added.
 type addedUnits struct {
 	of          promo.Item
 	line        int
 	units, cost int64
-	ordered     int64 // of the same thing
+	ordered     int64 // purchased units of the same item
 }
 
 func (s *storedOrder) addedBy(step int) (all []addedUnits) {
@@ -42,7 +42,7 @@ func (s *storedOrder) addedBy(step int) (all []addedUnits) {
 	return all
 }
 
-// isBeside reports that the lines of an order do not have the units.
+// isBeside reports whether lines lack the added units.
 func (a *addedUnits) isBeside(lines []wire.OrderItemCalculated) bool {
 	var there int64
 	for i := range lines {
@@ -53,7 +53,8 @@ func (a *addedUnits) isBeside(lines []wire.OrderItemCalculated) bool {
 	return there < a.ordered+a.units
 }
 
-// costOfAdded is what the units cost that a step has added; with lines only those that these do not have.
+// costOfAdded returns the cost of a step's added units; if beside is set, only of those that lines
+// lack.
 func (s *storedOrder) costOfAdded(step int, lines []wire.OrderItemCalculated, beside bool) (cost int64) {
 	for _, one := range s.addedBy(step) {
 		if !beside || one.isBeside(lines) {
@@ -63,8 +64,8 @@ func (s *storedOrder) costOfAdded(step int, lines []wire.OrderItemCalculated, be
 	return cost
 }
 
-// showAdded puts into the order of one request the units that codes of the other requests have added: a second request
-// leaves the order as it was. Discounts of v1.1.0 know nothing of other requests.
+// showAdded adds the free units of the order's other requests to out. v1.1.0 discounts are
+// excluded.
 func (o *ShopOrder) showAdded(out *wire.OrderCalculated, shown *RedeemedOn) error {
 	own := slices.Clone(out.Items)
 	for i := range o.Redemptions {
@@ -94,7 +95,7 @@ func (o *ShopOrder) showAdded(out *wire.OrderCalculated, shown *RedeemedOn) erro
 	return nil
 }
 
-// addTo puts the units into an order. line is theirs in the answer to their own request.
+// addTo adds the units to out. line is their line in the original response.
 func (a *addedUnits) addTo(out *wire.OrderCalculated, line wire.OrderItemCalculated) {
 	at := slices.IndexFunc(out.Items, func(l wire.OrderItemCalculated) bool { it := toItem(&l.OrderItem); return it.IsSame(&a.of) })
 	if at < 0 {
@@ -109,7 +110,7 @@ func (a *addedUnits) addTo(out *wire.OrderCalculated, line wire.OrderItemCalcula
 	out.Amount += a.cost
 }
 
-// takenBeside is what codes take off units that the lines of an order do not have.
+// takenBeside returns the discount on added units that lines lack.
 func (o *ShopOrder) takenBeside(lines []wire.OrderItemCalculated) (sum int64, err error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
@@ -134,8 +135,8 @@ func (o *ShopOrder) takenBeside(lines []wire.OrderItemCalculated) (sum int64, er
 	return sum, nil
 }
 
-// returnedBeside is what units cost that came back of those that the lines of an order do not have. charged are those
-// that the customer keeps and pays for, since a return has taken the code's claim to them away.
+// returnedBeside returns the cost of returned free units that lines lack. charged are those that
+// the customer keeps and pays for, because a return voided the code's condition.
 func (o *ShopOrder) returnedBeside(lines []wire.OrderItemCalculated) (sum int64, charged []wire.OrderItem, err error) {
 	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *returned) error {
 		s, err := saleOfReturn(g, back)
@@ -169,7 +170,7 @@ func (o *ShopOrder) returnedBeside(lines []wire.OrderItemCalculated) (sum int64,
 	return sum, charged, err
 }
 
-// withoutAdded are lines of an answer without the units that codes have added.
+// withoutAdded removes added free units from response lines.
 func withoutAdded(items []wire.OrderItem) []wire.OrderItem {
 	said := make([]wire.OrderItem, 0, len(items))
 	for _, it := range items {
@@ -187,7 +188,7 @@ func withoutAdded(items []wire.OrderItem) []wire.OrderItem {
 	return said
 }
 
-// amountWithoutAdded is what an answer says that an order costs, without these units. A shop's own amount may be without them.
+// amountWithoutAdded returns the amount without added units, which o.Amount may already exclude.
 func amountWithoutAdded(o *wire.Order) int64 {
 	all, bought := saidAmount(&wire.Order{Items: o.Items}), saidAmount(&wire.Order{Items: withoutAdded(o.Items)})
 	if o.Amount.Value < all {

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Orders lists orders: what the shop wrote down, and what was redeemed on.
+// Orders lists orders, whether written by the shop or created by a redemption.
 func (e *Offers) Orders(ctx context.Context, c core.Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
 	_, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -35,7 +35,7 @@ func (e *Offers) Orders(ctx context.Context, c core.Call, q OrderQuery) (*wire.L
 	})
 }
 
-// listedOrder renders an order by the record that the list has of it.
+// listedOrder renders an order from its list record.
 func (e *Offers) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
 	o := &ShopOrder{Name: rec.OrderName()}
 	begun := RedeemedOn{G: g}

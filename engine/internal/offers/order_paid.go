@@ -12,27 +12,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a customer has paid for an order in money is what codes and cards had left when she paid. A return refunds no more
-// than that, and a change of the order asks for the rest. When that was, the records say:
+// A customer's payment is the balance due at the time they paid. A return refunds at most that, and
+// an order change charges the difference. The time follows from the records:
 //
-//   - The shop writes the order down as paid (PUT /v1/orders), or says so when it redeems. From then on nothing but a change
-//     of the order asks her for money: a rollback does not, nor does another code.
-//   - As long as nobody says so, each answer to a redemption asks her for what is left. A request that was rolled back whole
-//     is the payment that failed: nothing that it took is in what she pays. One code of several that was rolled back alone is.
-//   - A change says what is due, and a return means that she has paid.
+//   - The shop marks the order as paid, by a write or a redemption. After that only an order change
+//     charges the customer; rollbacks and further codes do not.
+//   - Until then, each redemption response sets the balance due. A fully rolled back request is a
+//     failed payment and does not count. A single rolled back code of a stack does.
+//   - An order change states the amount due, and a return implies payment.
 
-// soldOnOrder is what one request redeemed on an order.
+// soldOnOrder is one redemption request on an order, with its current status.
 type soldOnOrder struct {
 	*storedOrder
-	over []Moment  // of each code: when it was rolled back; zero while it stands
-	left []int64   // of what it took: what was not given back
-	by   coupon.ID // the change of the order that has redeemed in its place; zero for none
+	over []Moment  // per code; zero while active
+	left []int64   // per code, net of rollbacks
+	by   coupon.ID // an order change, or zero
 
-	back *shard.Record // the newest return of goods whose parent this is; nil for none
-	with []paidUse     // the redemptions with which that was computed
+	back *shard.Record // with this request as its parent, or nil
+	with []paidUse     // the redemptions used to compute that return
 }
 
-// paidUse is a redemption with what it took off an order when the customer paid.
+// paidUse is a redemption with its deduction at payment time.
 type paidUse struct {
 	id   coupon.ID
 	took int64
@@ -42,17 +42,17 @@ func (s *soldOnOrder) stands() bool { return slices.Contains(s.over, Moment{}) }
 
 func (s *soldOnOrder) at() Moment { return MomentOf(s.parent) }
 
-// stoodAt reports whether something of it was redeemed by then, and not rolled back.
+// stoodAt reports whether any of s was redeemed and not yet rolled back at a moment.
 func (s *soldOnOrder) stoodAt(at Moment) bool {
 	return s.at().Compare(at) <= 0 && slices.ContainsFunc(s.over, func(over Moment) bool { return over == Moment{} || over.Compare(at) > 0 })
 }
 
-// has reports that one of the redemptions is of this request.
+// has reports whether any of uses belongs to s.
 func (s *soldOnOrder) has(uses []paidUse) bool {
 	return slices.ContainsFunc(uses, func(u paidUse) bool { return s.indexOf(u.id) >= 0 })
 }
 
-// isReversed reports that something of it was given back.
+// isReversed reports whether any part of s was rolled back.
 func (s *soldOnOrder) isReversed() bool {
 	for i := range s.children {
 		if s.over[i] != (Moment{}) || s.left[i] < tookOf(&s.children[i]) {
@@ -62,8 +62,8 @@ func (s *soldOnOrder) isReversed() bool {
 	return false
 }
 
-// goesOn reports whether the order that a request redeemed on is still there: something of it was, at each moment since. Else
-// it was placed again, and is another order.
+// goesOn reports whether the order has had an active redemption at all times since s. If not, it
+// was placed again and counts as a new order.
 func (s *soldOnOrder) goesOn(all []*soldOnOrder) bool {
 	if s.stands() || len(s.children) == 0 {
 		return true
@@ -76,8 +76,8 @@ func (s *soldOnOrder) goesOn(all []*soldOnOrder) bool {
 
 func (s *soldOnOrder) isReplaced() bool { return s.by != coupon.ID{} }
 
-// lastReturn finds the newest return of goods of an order; nil for none. named is the request whose order is meant, if there
-// is one.
+// lastReturn returns the request with the order's latest return, or nil. named, if non-nil, counts
+// even when inactive.
 func lastReturn(all []*soldOnOrder, named *soldOnOrder) (last *soldOnOrder) {
 	for _, s := range all {
 		counts := func(one *soldOnOrder) bool { return (one == named || one.stands()) && one.has(s.with) }
@@ -88,15 +88,13 @@ func lastReturn(all []*soldOnOrder, named *soldOnOrder) (last *soldOnOrder) {
 	return last
 }
 
-// saysPaid reports a request that said of its order that it is paid.
 func (s *soldOnOrder) saysPaid() bool { return isPaid(s.head.Status) }
 
-// tookOf is what a redemption took off its order.
 func tookOf(red *shard.Record) int64 { return red.Applied + red.Money() }
 
 func isPaid(status string) bool { return status == wire.OrderPaid || status == wire.OrderFulfilled }
 
-// readSold reads what a request has redeemed on an order, and what became of that.
+// readSold loads the rollbacks and returns of a request.
 func readSold(g *core.ShardGroup, one *storedOrder) (*soldOnOrder, error) {
 	s := &soldOnOrder{storedOrder: one}
 	for k := range one.children {
@@ -137,7 +135,7 @@ func readSold(g *core.ShardGroup, one *storedOrder) (*soldOnOrder, error) {
 	return s, err
 }
 
-// uses are the redemptions of a request, each with all that it took.
+// uses returns the redemptions with their full deductions.
 func (s *storedOrder) uses() (all []paidUse) {
 	for i := range s.children {
 		all = append(all, paidUse{s.children[i].ID, tookOf(&s.children[i])})
@@ -145,13 +143,13 @@ func (s *storedOrder) uses() (all []paidUse) {
 	return all
 }
 
-// payment is when a customer was asked for money the last time.
+// payment is the last time that a customer was charged.
 type payment struct {
 	at   Moment
-	paid bool // and she has paid it
+	paid bool // the charge was settled
 }
 
-// paymentOf finds out when the customer paid for an order, on which all were redeemed. last is the newest return of its goods.
+// paymentOf determines an order's payment time. last is the result of lastReturn.
 func (e *Offers) paymentOf(project uint32, name []byte, all []*soldOnOrder, last *soldOnOrder) (p payment, err error) {
 	if last != nil {
 		return payment{last.at(), true}, nil
@@ -167,7 +165,7 @@ func (e *Offers) paymentOf(project uint32, name []byte, all []*soldOnOrder, last
 		case s.isReplaced():
 		case IsChange(s.parent):
 			changed = latest(changed, s.at())
-		case paid != Moment{} && before: // what came since asks for nothing
+		case paid != Moment{} && before: // later redemptions charge nothing
 		case s.stands(), paid != Moment{}, s.saysPaid() && s.at().Compare(cancelled) > 0:
 			p.at = latest(p.at, s.at())
 		}
@@ -182,11 +180,10 @@ func (e *Offers) paymentOf(project uint32, name []byte, all []*soldOnOrder, last
 	return p, nil
 }
 
-// saidOfOrder is since when the shop says of an order that it is paid; when it was cancelled last, and when it was changed
-// together with what it has redeemed.
+// saidOfOrder records when an order became paid, and its last cancellation and change.
 type saidOfOrder struct {
 	paid, cancelled, changed Moment
-	as                       *shard.Record // the order when it was paid; nil while it is not
+	as                       *shard.Record // the order when paid; nil if unpaid
 }
 
 func (e *Offers) saidPaid(project uint32, name []byte) (said saidOfOrder, err error) {
@@ -210,14 +207,14 @@ func (e *Offers) saidPaid(project uint32, name []byte) (said saidOfOrder, err er
 	return said, err
 }
 
-// paidWith says with which redemptions the customer has paid an order, and how much each of them took of that: more than
-// stands of it by now, where something was rolled back since. last is the newest return of goods, which knew that then.
+// paidWith returns the order's redemptions with their deductions at payment time, before later
+// rollbacks. It starts from those stored with the last return.
 func (e *Offers) paidWith(p payment, all []*soldOnOrder, last *soldOnOrder) (with []paidUse, err error) {
 	if last != nil {
 		with = slices.Clone(last.with)
 	}
-	var since int64                                // what was taken after she paid
-	for _, gifts := range [...]bool{false, true} { // cards pay what discounts leave
+	var since int64                                // deducted after payment
+	for _, gifts := range [...]bool{false, true} { // discounts first, then cards
 		for _, s := range all {
 			if s.isReplaced() || !s.stands() && (!p.paid || last != nil) {
 				continue
@@ -242,7 +239,7 @@ func (e *Offers) paidWith(p payment, all []*soldOnOrder, last *soldOnOrder) (wit
 	return with, leaveSince(with, all, last, since)
 }
 
-// tookAt is what stood of a redemption at a moment.
+// tookAt returns a redemption's deduction as of a moment.
 func (e *Offers) tookAt(s *soldOnOrder, i int, at Moment) (int64, error) {
 	red, back := &s.children[i], shard.Record{}
 	took := tookOf(red)
@@ -259,8 +256,8 @@ func (e *Offers) tookAt(s *soldOnOrder, i int, at Moment) (int64, error) {
 	return max(took-back.Applied, 0), nil
 }
 
-// leaveSince has what was taken since she paid come out of what was rolled back since: a card that is redeemed again pays
-// what it had paid.
+// leaveSince nets redemptions after payment against rollbacks after payment, so that a card
+// redeemed again counts once.
 func leaveSince(with []paidUse, all []*soldOnOrder, last *soldOnOrder, since int64) error {
 	gone, err := rolledBackSince(with, all, last)
 	for i := len(with) - 1; i >= 0 && err == nil; i-- {
@@ -271,7 +268,7 @@ func leaveSince(with []paidUse, all []*soldOnOrder, last *soldOnOrder, since int
 	return err
 }
 
-// rolledBackSince is what of each redemption was given back since she paid, but for goods that came back.
+// rolledBackSince returns each redemption's amount rolled back since payment, excluding returns.
 func rolledBackSince(with []paidUse, all []*soldOnOrder, last *soldOnOrder) ([]int64, error) {
 	gone := make([]int64, len(with))
 	var done returned

@@ -10,11 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shop that moves here brings its orders along, so that its customers are not new. Such an order is of the past: it
-// counts for its customer and earns nothing, whatever becomes of it. It was marked when it was first written, since an
-// order of now may have earned points by then.
+// Imported orders count toward a customer's history but never earn points. Only the first write can
+// mark an order as imported, since a live one may have earned points by then.
 
-// markPast marks an order of the past.
 func (e *Offers) markPast(ctx context.Context, c *core.Call, ch *OrderChange, was *ShopOrder, sale *shard.Sale) error {
 	is := was.IsPast()
 	said := ch.Req.Past.Or(is)
@@ -31,7 +29,7 @@ func (e *Offers) markPast(ctx context.Context, c *core.Call, ch *OrderChange, wa
 	}
 	placed := int64(ch.Req.CreatedAt.Or(0))
 	if is {
-		placed, _ = was.pastSince() // it keeps that, as every order does
+		placed, _ = was.pastSince() // the creation time is immutable
 	} else if placed > e.core.Clock.UnixMilli() {
 		return core.Field(c, wire.KeyInvalidOrder, "created_at", "must not be in the future for a past order")
 	}
@@ -39,7 +37,7 @@ func (e *Offers) markPast(ctx context.Context, c *core.Call, ch *OrderChange, wa
 	return nil
 }
 
-// pastSince is when an order of the past was placed; false where nobody has said it.
+// pastSince returns when an imported order was placed, or false if unspecified.
 func (o *ShopOrder) pastSince() (int64, bool) {
 	if o.Sale != nil {
 		return o.Sale.PastSince()
@@ -47,7 +45,7 @@ func (o *ShopOrder) pastSince() (int64, bool) {
 	return o.Redemptions[0].Rec.PastSince()
 }
 
-// keepPast has an order that is changed stay one of the past.
+// keepPast carries the import mark over to a changed order.
 func (o *ShopOrder) keepPast(details []byte) []byte {
 	if !o.IsPast() {
 		return details
@@ -56,7 +54,7 @@ func (o *ShopOrder) keepPast(details []byte) []byte {
 	return shard.AppendPast(details, placed)
 }
 
-// HappenedAt is when what a record says happened: the order that began with it, or the redemption.
+// HappenedAt returns the original time of an imported record, or else its stamp.
 func HappenedAt(begun *shard.Record) int64 {
 	if at, ok := begun.PastSince(); ok {
 		return at
@@ -64,7 +62,7 @@ func HappenedAt(begun *shard.Record) int64 {
 	return begun.Stamp
 }
 
-// paidInThePast is what a shop means that says nothing of the status: its customer has ordered before.
+// paidInThePast defaults the status of an imported order to paid.
 func paidInThePast(req *wire.OrderPut, was *ShopOrder) *wire.OrderPut {
 	if !req.Past.Value || req.Status != "" || was.Sale != nil {
 		return req

@@ -16,36 +16,35 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order is what the journals say of it: what the shop wrote down last (shard.KindSale), and
-// what was redeemed on it. Either may be missing. The views find the records by the order's name,
-// which is the shop's number where it has one.
+// An order consists of the shop's latest write (shard.KindSale) and its redemptions; either may be
+// missing. The views index them by the order's name, which is its source ID if it has one.
 
-// ShopOrder is an order as the journals have it.
+// ShopOrder holds an order's journal records.
 type ShopOrder struct {
 	Name        []byte
-	ID          coupon.ID     // of the record that it began with
-	Sale        *shard.Record // the newest; nil where the shop wrote nothing down
+	ID          coupon.ID     // of its first record
+	Sale        *shard.Record // the latest write, or nil
 	Redemptions []RedeemedOn
-	Sales       []*shard.Record // what salesOf has read
+	Sales       []*shard.Record // cached by salesOf
 	newer       *wire.Order     // see readNewerCart
 }
 
-// RedeemedOn is one redemption on an order, of a code alone or of several.
+// RedeemedOn is a single or stacked redemption on an order. redeemedOnOrder fills in its status.
 type RedeemedOn struct {
 	G   *core.ShardGroup
 	Rec shard.Record
-	// Over is when the last of it was rolled back or replaced, as redeemedOnOrder found; zero while something stands.
+	// Over is when it was fully rolled back or replaced; zero while active.
 	Over Moment
-	// Reversed: something of it was given back, as redeemedOnOrder found.
+	// Reversed is set if any part was rolled back.
 	Reversed bool
-	// Replaced: the order was changed, and has redeemed anew in its place, as redeemedOnOrder found.
+	// Replaced is set if an order change superseded it.
 	Replaced bool
-	read     bool   // redeemedOnOrder has looked
-	Until    Moment // as of which it is; zero: now
-	paid     int64  // what stands of its gift cards and points, as redeemedOnOrder found
+	read     bool   // the status is filled in
+	Until    Moment // time of the status; zero for the present
+	paid     int64  // by gift cards and points, net of rollbacks
 }
 
-// Order reads an order by its id or source id.
+// Order returns an order by ID or source ID.
 func (e *Offers) Order(ctx context.Context, c core.Call, ref string) (*wire.OrderCalculated, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -65,7 +64,8 @@ func (e *Offers) Order(ctx context.Context, c core.Call, ref string) (*wire.Orde
 	return out, OrNil(&c, err)
 }
 
-// hasOrder tells a member of the team whether a number leads to an order. The lists that ask are shown also while the views are not.
+// hasOrder reports to team members whether a source ID has an order. It only logs errors, because
+// its callers work without the views.
 func (e *Offers) hasOrder(c *core.Call, number string) bool {
 	if c.Caller.Staff == 0 || number == "" {
 		return false
@@ -78,7 +78,7 @@ func (e *Offers) hasOrder(c *core.Call, number string) bool {
 	return found.Sale != (views.Ref{}) || len(found.Redemptions) > 0
 }
 
-// OrNil is AsWire for an error that there may be none of.
+// OrNil is core.AsWire that passes nil through.
 func OrNil(c *core.Call, err error) error {
 	if err == nil {
 		return nil
@@ -86,8 +86,8 @@ func OrNil(c *core.Call, err error) error {
 	return core.AsWire(c, err)
 }
 
-// FindOrder reads an order by its id or source id, with all that was acknowledged before the
-// call. One that there is not has no id.
+// FindOrder reads an order by ID or source ID, including all acknowledged writes. A missing order
+// has a zero ID.
 func (e *Offers) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
 	o := &ShopOrder{Name: []byte(ref)}
 	var begun RedeemedOn
@@ -107,8 +107,8 @@ func (e *Offers) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project
 	return o, e.ReadRecords(c, p, o, &begun)
 }
 
-// ReadRecords reads what there is of an order, the redemptions from the first to the newest. begun is a
-// record of it that is known already.
+// ReadRecords loads an order's records, redemptions oldest first. begun is a record that is already
+// known.
 func (e *Offers) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, begun *RedeemedOn) error {
 	found, err := e.Views.Order(p.Ordinal, o.Name)
 	if err != nil {
@@ -143,7 +143,7 @@ func (e *Offers) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, beg
 
 func (o *ShopOrder) hasNumber() bool { return shard.HasField(o.Sale.Details, shard.TagOrderSource) }
 
-// addBeginning adds the redemption that an order without a number began with, if it did.
+// addBeginning adds the redemption, if any, that created an order without a source ID.
 func (e *Offers) addBeginning(o *ShopOrder, seen map[coupon.ID]bool) error {
 	r := RedeemedOn{G: e.core.ShardOf(o.ID.Slot)}
 	ok, err := Event(r.G, o.ID, &r.Rec)
@@ -156,7 +156,7 @@ func (e *Offers) addBeginning(o *ShopOrder, seen map[coupon.ID]bool) error {
 	return nil
 }
 
-// addRedeemed adds a redemption once, however many codes it was of.
+// addRedeemed adds a redemption, or its parent, once.
 func (e *Offers) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]bool) error {
 	r := RedeemedOn{G: e.core.Shards[ref.Shard]}
 	if ok, err := Record(r.G, ref.Seq, &r.Rec); !ok {
@@ -173,8 +173,7 @@ func (e *Offers) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]boo
 	return nil
 }
 
-// ShowOrder renders an order: the shop's lines and amount, less what was taken off and not given
-// back.
+// ShowOrder renders an order with its deductions, net of rollbacks.
 func (e *Offers) ShowOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 	out := &wire.OrderCalculated{Metadata: MetadataOr(nil), Object: "order"}
 	var off int64
@@ -188,7 +187,7 @@ func (e *Offers) ShowOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 		off += left
 		stands = stands || r.Over == Moment{}
 		if r.Replaced {
-			continue // what has its place is there
+			continue // its replacement is listed
 		}
 		if out.Redemptions == nil {
 			out.Redemptions = map[string]wire.OrderRedemption{}
@@ -215,7 +214,7 @@ func (e *Offers) ShowOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 	return out, e.nameOrder(o, out)
 }
 
-// fillShown fills in what the order says of itself. off is what is left of all discounts and cards; stands: a code does.
+// fillShown fills in lines and amounts. off is the net deduction of all discounts and cards.
 func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool) error {
 	redemptions := out.Redemptions
 	if o.Sale == nil {
@@ -256,7 +255,7 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	}
 	out.Redemptions = redemptions
 	if o.Sale == nil && len(o.Redemptions) == 1 && off == out.TotalDiscountAmount {
-		return nil // as the redemption left it, line by line
+		return nil // unchanged since its only redemption
 	}
 	if o.Sale == nil {
 		undiscount(out, !stands)
@@ -268,7 +267,7 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	if err != nil {
 		return err
 	}
-	beyond := max(off-beside-out.Amount, 0) // cards pay last, so it is theirs
+	beyond := max(off-beside-out.Amount, 0) // cards pay last and absorb the excess
 	off = min(off-beside, out.Amount)
 	out.DiscountAmount, out.AppliedDiscountAmount = wire.Some(off), wire.Some(off)
 	out.ItemsDiscountAmount, out.ItemsAppliedDiscountAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
@@ -281,8 +280,8 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	return nil
 }
 
-// undiscount takes the discounts of the newest redemption off the lines: what stands of all
-// redemptions is shown for the order as a whole. Where nothing does of it, what codes added is gone too.
+// undiscount clears per-line discounts, so that they can be shown as an order total. If no
+// redemption is active, it removes free units too.
 func undiscount(out *wire.OrderCalculated, nothingStands bool) {
 	absent, lines := wire.Opt[int64]{}, out.Items[:0]
 	for _, l := range out.Items {
@@ -290,7 +289,8 @@ func undiscount(out *wire.OrderCalculated, nothingStands bool) {
 			l.Quantity, l.Amount = l.InitialQuantity, l.InitialAmount
 		}
 		l.DiscountQuantity, l.DiscountAmount, l.AppliedPaymentAmount = absent, absent, absent
-		if l.InitialQuantity.Or(l.Quantity.Value) >= l.Quantity.Value { // else a copy of the order says what was added
+		// otherwise they identify added units in a copy
+		if l.InitialQuantity.Or(l.Quantity.Value) >= l.Quantity.Value {
 			l.InitialQuantity, l.InitialAmount = absent, absent
 		}
 		l.AppliedDiscountAmount, l.TotalAppliedDiscountAmount, l.SubtotalAmount = wire.Some[int64](0), wire.Some[int64](0), l.Amount
@@ -303,14 +303,14 @@ func undiscount(out *wire.OrderCalculated, nothingStands bool) {
 	}
 }
 
-// nameOrder adds the ids and the dates.
 func (e *Offers) nameOrder(o *ShopOrder, out *wire.OrderCalculated) error {
 	out.ID = e.core.Secret.FormatID(coupon.PrefixOrder, o.ID)
 	var begun shard.Record
 	if ok, err := Event(e.core.ShardOf(o.ID.Slot), o.ID, &begun); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
-	out.CreatedAt, out.Past = wire.Time(HappenedAt(&begun)), o.IsPast() // which the record of a change does not say
+	// a change's record does not carry the import mark
+	out.CreatedAt, out.Past = wire.Time(HappenedAt(&begun)), o.IsPast()
 	customer := coupon.ID{}
 	for i := range o.Redemptions {
 		if customer == (coupon.ID{}) {
@@ -331,7 +331,7 @@ func (e *Offers) nameOrder(o *ShopOrder, out *wire.OrderCalculated) error {
 	return nil
 }
 
-// redeemedOnOrder is a redemption as its order lists it, and what stands of what it took off.
+// redeemedOnOrder updates r's status and returns its list entry and net deduction.
 func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left int64, err error) {
 	out = wire.OrderRedemption{Date: wire.Time(HappenedAt(&r.Rec)), RelatedObjectType: "redemption", RelatedObjectID: e.knownID(&r.Rec)}
 	codes := []coupon.ID{r.Rec.ID}

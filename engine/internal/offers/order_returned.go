@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// eachReturn shows the newest return of each redemption of an order as it is now, and all that came back until then.
+// eachReturn visits the latest return of each current redemption, with its cumulative totals.
 func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record, done *returned) error) error {
 	bare := coupon.ID{}
 	for i := range o.Redemptions {
@@ -25,7 +25,7 @@ func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record,
 			return err
 		}
 		if sold == nil || sold.ID == bare {
-			continue // the order is without them by now
+			continue // a change has removed those items
 		}
 		if sold != &on.Rec {
 			bare = sold.ID
@@ -47,8 +47,8 @@ func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record,
 	return nil
 }
 
-// isGivenUp reports a redemption that was rolled back before the order was placed again: what came back of it is no part of
-// the order as it is now.
+// isGivenUp reports whether a redemption was rolled back before the order was placed again. Its
+// returns then no longer count.
 func (o *ShopOrder) isGivenUp(at int) bool {
 	on := &o.Redemptions[at]
 	return on.Over != (Moment{}) && !on.Replaced && slices.ContainsFunc(o.Redemptions[at+1:], func(next RedeemedOn) bool {
@@ -56,14 +56,14 @@ func (o *ShopOrder) isGivenUp(at int) bool {
 	})
 }
 
-// isChangedSince reports a return whose goods a change has left out since. Its record may be that of a redemption which was rolled
-// back, and so was not replaced.
+// isChangedSince reports whether a change followed a return. The return's redemption may have been
+// rolled back instead of replaced.
 func (o *ShopOrder) isChangedSince(back *shard.Record) bool {
 	return slices.ContainsFunc(o.Redemptions, func(next RedeemedOn) bool { return IsChange(&next.Rec) && MomentOf(back).IsBefore(&next.Rec) })
 }
 
-// soldNow is the record of which goods come back: that of the redemption or, if a change took all codes off the order, of the
-// change. nil where another redemption has its place.
+// soldNow returns the record that returns refer to: the redemption, or a change that removed all
+// codes. It returns nil if another redemption replaced r.
 func (r *RedeemedOn) soldNow() (*shard.Record, error) {
 	if r.read && !r.Replaced {
 		return &r.Rec, nil
@@ -82,8 +82,8 @@ func (r *RedeemedOn) soldNow() (*shard.Record, error) {
 	return rec, nil
 }
 
-// returnedGoods is what the goods of an order cost that came back: the money that was refunded for them, and what codes and
-// cards had taken off them.
+// returnedGoods returns the cost of the returned items: refunds plus their share of discounts and
+// card payments.
 func returnedGoods(o *ShopOrder) (cost int64, err error) {
 	err = o.eachReturn(func(_ *core.ShardGroup, _ *shard.Record, done *returned) error {
 		cost += done.Sum.Total()
@@ -95,15 +95,15 @@ func returnedGoods(o *ShopOrder) (cost int64, err error) {
 	return cost, err
 }
 
-// returnedUnits are units of a line that came back.
 type returnedUnits struct {
 	of    *promo.Item
 	units int64
-	line  int // of the order as it was redeemed on
+	line  int // in the order as redeemed
 	sold  *storedOrder
 }
 
-// returnedLines are the units that came back of an order as it is now. rest: so did what no line names.
+// returnedLines lists the current order's returned units. rest reports that charges outside the
+// lines were returned too.
 func returnedLines(o *ShopOrder) (lines []returnedUnits, rest bool, err error) {
 	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *returned) error {
 		s, err := saleOfReturn(g, back)
@@ -121,13 +121,13 @@ func returnedLines(o *ShopOrder) (lines []returnedUnits, rest bool, err error) {
 	return lines, rest, err
 }
 
-// from finds the line of the order that units came back of. False for none: a code had added it.
+// from finds the line of the returned units. It returns false for free units.
 func (r *returnedUnits) from(lines int, line func(i int) *wire.OrderItem) (found int, ok bool) {
 	return lineLike(r.of, lines, func(i int) promo.Item { return toItem(line(i)) })
 }
 
-// lineLike finds the line that an order had in another form of it: of several lines of the product the one that is as it was,
-// else one at the same price, else the first.
+// lineLike finds the line of the same product that best matches was: an identical one, then one at
+// the same price, then the first.
 func lineLike(was *promo.Item, lines int, line func(i int) promo.Item) (found int, ok bool) {
 	found = -1
 	best := 0
@@ -149,7 +149,6 @@ func lineLike(was *promo.Item, lines int, line func(i int) promo.Item) (found in
 	return found, found >= 0
 }
 
-// showReturned says of each line how much of it came back.
 func showReturned(o *ShopOrder, lines []wire.OrderItemCalculated) error {
 	returned, _, err := returnedLines(o)
 	for i := range returned {
@@ -162,7 +161,7 @@ func showReturned(o *ShopOrder, lines []wire.OrderItemCalculated) error {
 	return err
 }
 
-// withoutReturned are lines less what they say came back.
+// withoutReturned subtracts each line's returned_quantity.
 func withoutReturned(items []wire.OrderItem) []wire.OrderItem {
 	left := make([]wire.OrderItem, 0, len(items))
 	for i := range items {
@@ -173,7 +172,7 @@ func withoutReturned(items []wire.OrderItem) []wire.OrderItem {
 	return left
 }
 
-// lessUnits is a line without some of its units; false if none is left.
+// lessUnits removes units from a line. It returns false if none remain.
 func lessUnits(line wire.OrderItem, gone int64) (wire.OrderItem, bool) {
 	line.ReturnedQuantity = wire.Opt[int64]{}
 	it := toItem(&line)
@@ -191,7 +190,7 @@ func lessUnits(line wire.OrderItem, gone int64) (wire.OrderItem, bool) {
 	return line, true
 }
 
-// EachCode shows the redemption of each code of an order, what of it was given back, and whether any of it stands.
+// EachCode visits each code's redemption with its rolled back amount and whether it is active.
 func (o *ShopOrder) EachCode(show func(red *shard.Record, back int64, stands bool) error) error {
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
@@ -208,7 +207,7 @@ func (o *ShopOrder) EachCode(show func(red *shard.Record, back int64, stands boo
 				return err
 			}
 			if by, ok := back.Replaced(); ok && by.Next != (coupon.ID{}) {
-				continue // the order was changed, and what has its place is there
+				continue // its replacement is visited
 			}
 			if err := show(&red, back.Applied, back.Flags&shard.RecordEnd == 0); err != nil {
 				return err

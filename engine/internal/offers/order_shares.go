@@ -8,10 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order says of each line what was taken off it, as its redemptions did: an invoice and its taxes need that. Where a part of
-// a redemption was given back, or the lines are others by now, only the sum is known.
+// Orders show per-line discounts, which invoices and taxes need. After a partial rollback or a
+// change of lines, only the total is known.
 
-// asRedeemed is the order as the redemptions that stand have left it; nil where they are no one order.
+// asRedeemed combines the active redemptions into one order, or returns nil if they do not fit
+// together.
 func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 	standing := slices.DeleteFunc(slices.Clone(o.Redemptions), func(r RedeemedOn) bool { return r.Over != Moment{} })
 	switch len(standing) {
@@ -47,14 +48,15 @@ func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 	if err != nil {
 		return nil, err
 	}
-	whole.before = 0 // the earlier requests are among its steps
+	whole.before = 0 // the steps include the earlier requests
 	if !whole.payLast(cards) {
 		return nil, nil
 	}
 	return whole.Whole()
 }
 
-// payLast has cards pay what the steps have left of each line, in coins that people can pay. False: that is too little.
+// payLast applies card payments after the steps, in whole coins. It returns false if too little is
+// left to pay.
 func (s *orderSteps) payLast(cards []paidUse) bool {
 	if currency, err := coupon.ParseCurrency(s.head.Currency); err == nil {
 		s.Order.Coin, s.Order.CardsInCoins = currency.Coin(), true
@@ -74,8 +76,7 @@ func (s *orderSteps) payLast(cards []paidUse) bool {
 	return true
 }
 
-// sharesOf writes into the order what was taken off each line. off is what stands of all discounts and cards. False: that is
-// not known.
+// sharesOf fills in per-line discounts that add up to off. It returns false if they are unknown.
 func (o *ShopOrder) sharesOf(out *wire.OrderCalculated, off int64) (bool, error) {
 	if off == 0 {
 		return false, nil

@@ -8,13 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shop writes an order down, and redeems on it. Where the two say different things of its lines, this file decides:
+// When a stored order and a redemption disagree on its lines:
 //
-//   - Until the order is paid the newer cart counts. A customer changes it at the checkout, and pays what the redemption says.
-//   - A request without lines has the written ones, where it says no amount either, or a discount would be taken off gift cards.
-//   - What is sold keeps its price (atPricesOf).
+//   - Until payment the newer cart wins, since the customer may change it at checkout.
+//   - A request without lines uses the stored ones if it has no amount either, or if gift cards
+//     would otherwise be discounted.
+//   - Sold items keep their price (atPricesOf).
 
-// written are the lines and the amount of an order that the shop has written down.
+// written returns the lines and amount of an order written by the shop.
 func (o *ShopOrder) written() (lines []wire.OrderItem, amount int64, err error) {
 	if o.newer != nil {
 		return slices.Clone(o.newer.Items), o.newer.Amount.Value, nil
@@ -23,8 +24,8 @@ func (o *ShopOrder) written() (lines []wire.OrderItem, amount int64, err error) 
 	return lines, o.Sale.Order, err
 }
 
-// readNewerCart finds a redemption that has other lines than the order was written down with before. Gift cards stay with
-// the order: a shop may leave them out of what it asks a discount for.
+// readNewerCart adopts the lines of a later redemption if they differ. Orders that sell gift cards
+// are exempt, because a shop may omit those when it redeems.
 func (e *Offers) readNewerCart(p *catalog.Project, o *ShopOrder) error {
 	if EvaluationOf(p) < wire.EvaluationOfGoods || o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
 		return nil
@@ -47,7 +48,7 @@ func (e *Offers) readNewerCart(p *catalog.Project, o *ShopOrder) error {
 		return err
 	}
 	amount := b.whole
-	if amount == saidAmount(&wire.Order{Items: now}) { // what it costs beside its lines stays
+	if amount == saidAmount(&wire.Order{Items: now}) { // preserve charges outside the lines
 		amount += max(o.Sale.Order-saidAmount(&wire.Order{Items: was}), 0)
 	}
 	o.newer = &wire.Order{Items: now, Amount: wire.Some(amount)}
@@ -63,7 +64,8 @@ func (e *Offers) costOfCards(p *catalog.Project, lines []wire.OrderItem) (cost i
 	return cost
 }
 
-// withLinesOf is the order of a request with what the shop has written down of its lines. nil where it stands as it is.
+// withLinesOf completes the request's order from the stored lines, or returns nil if it needs no
+// change.
 func (ld *loader) withLinesOf(o *ShopOrder) (*wire.Order, error) {
 	own := *ld.req.Order
 	if o.Sale == nil || ld.listed() != nil || len(own.Items) > 0 && !ld.E.hasProducts(ld.View, ld.project.Ordinal) {
@@ -89,7 +91,7 @@ func (ld *loader) withLinesOf(o *ShopOrder) (*wire.Order, error) {
 	return &own, nil
 }
 
-// sayIgnored tells a shop that writes codes down with an order that nothing became of them. out is nil for a refusal.
+// sayIgnored warns that an order write ignores redeemables. out may be nil.
 func (e *Offers) sayIgnored(c *core.Call, req *wire.OrderPut, out *wire.OrderCalculated) *wire.OrderCalculated {
 	if out != nil && req.HasRedeemables() && EvaluationOf(ProjectOf(c, e.core.Catalog.View())) >= wire.EvaluationOfGoods {
 		out.Notice = sentences(out.Notice, "The field redeemables is ignored here. POST /v1/redemptions redeems codes, and POST /v1/orders/{id}/changes changes those of an order.")

@@ -13,25 +13,25 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OverviewQuery asks for a page of the overview of campaigns. Empty fields filter nothing.
+// OverviewQuery selects a page of the campaign overview. Empty fields match everything.
 type OverviewQuery struct {
 	State        string // one of wire's, or wire.StateOpen
 	CampaignType string
-	Search       string // an id; a part of the name, the description or the category; a whole code
+	Search       string // an ID, a full code, or part of the name, description or category
 	Limit        int    // 1–100; 0 is coupon.ListLimitDefault
 	Number       int    // of the page, from 1
 }
 
-// The orders of the overview. What needs nobody comes last.
+// Sort orders of the overview.
 var (
 	statesInOrder    = []string{wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded}
 	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionLimitRefuses, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
 		wire.AttentionRefused, wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
 )
 
-// CampaignOverview says how campaigns are going: running ones first, and among them those that need
-// somebody. Of each running campaign it reads counters, and sums by minute only of those on the
-// page or near a limit.
+// CampaignOverview reports campaign progress, listing running campaigns that need attention first.
+// It reads counters for all running campaigns, but per-minute totals only for those on the page or
+// near a limit.
 func (e *Offers) CampaignOverview(ctx context.Context, c core.Call, q OverviewQuery) (*wire.CampaignOverview, error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -80,8 +80,8 @@ func (e *Offers) CampaignOverview(ctx context.Context, c core.Call, q OverviewQu
 	return out, nil
 }
 
-// overviewFilter says which campaigns a question is about, whatever their state. A code leads to its
-// campaign only for who may list codes.
+// overviewFilter matches campaigns by type and text. Searching by code requires permission to list
+// codes.
 func (e *Offers) overviewFilter(c *core.Call, v catalog.View, p *catalog.Project, q *OverviewQuery) (func(*catalog.Campaign) bool, error) {
 	text := strings.TrimSpace(q.Search)
 	var codes []wire.Voucher
@@ -112,8 +112,7 @@ func stateOfCampaign(m *catalog.Campaign, now int64) string {
 	return wire.StateRunning
 }
 
-// placeInOverview sorts by state, then by urgency, then by the date that matters in that state, and
-// at last the newest first.
+// placeInOverview sorts by state, urgency, the state's relevant date, and then newest first.
 func (r *progress) placeInOverview() [4]int64 {
 	var date int64
 	switch r.State {
@@ -134,7 +133,7 @@ func (r *progress) countIn(n *wire.CampaignStates) {
 	}
 }
 
-// findPauses says of paused campaigns who has paused them, and when. It goes through the audit log once, from its end.
+// findPauses fills in the actor and time of each pause, in one backward scan of the audit log.
 func (e *Offers) findPauses(c *core.Call, v catalog.View, rows []wire.CampaignProgress) {
 	open := map[string]*wire.CampaignProgress{}
 	for i := range rows {

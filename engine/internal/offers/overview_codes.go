@@ -11,57 +11,59 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The codes of a campaign are a limit, too, but no counter has it: a code may have uses of its own or no limit, may have
-// moved in half used, end, be switched off, or be deleted with its uses. So a node counts them, and remembers the sum, which
-// a redemption does not change. Without a sum that is known to hold it claims no limit.
+// A campaign's codes limit its total uses, but no counter tracks that: a code may have its own
+// limit, be imported partly used, expire, or be disabled or deleted. Each node computes and caches
+// the total, which redemptions do not change. Without a valid total it reports no limit.
 
 const (
-	// countAtOnceMax codes are counted while a request waits: some milliseconds. More are counted beside it.
+	// countAtOnceMax codes are counted synchronously, in a few milliseconds. More are counted in
+	// the background.
 	countAtOnceMax = 2000
-	// countsPerMilli: so many codes wait a millisecond for their next count. One takes about a microsecond, so counting
-	// takes a hundredth of the time.
+	// countsPerMilli codes delay the next count by a millisecond. At about 1 µs per code, counting
+	// uses 1% of the time.
 	countsPerMilli = 10
-	// codeSumsMax bounds the sums that a node remembers.
+	// codeSumsMax bounds the cache.
 	codeSumsMax = 1 << 16
-	// countPage is the most that the views list at once.
-	countPage = 1000
+	countPage   = 1000
 )
 
-// codeSums are the sums that a node remembers.
 type codeSums struct {
-	turn sync.Mutex // held while many codes are counted: one campaign at a time
+	turn sync.Mutex // serializes background counts
 
 	mu sync.Mutex
 	of map[codesAsked]codeSum // guarded by mu
 }
 
-// codesAsked has the uses that a code without its own has: a change that is only tried asks with others.
+// codesAsked includes the default limit, which a preflight may override.
 type codesAsked struct {
 	campaign uint32
 	quantity int64
 }
 
-// codesState changes with everything that gives codes more or fewer uses.
+// codesState changes whenever the codes' total uses do.
 type codesState struct{ issued, deleted, limitsChanged int64 }
 
 type codeSum struct {
 	state codesState
-	// limited: each code that works has a limit. Then uses are those that stand and those that are left.
+	// limited is set if every usable code has a limit. uses is then the sum of active and remaining
+	// uses.
 	limited bool
 	uses    int64
-	closed  int64 // codes with uses left that have ended or are switched off
-	// A sum may be off by a few if codes were used during the count, which is rough, or by the rollbacks since: that of
-	// a deleted code frees nothing. Or codes were switched, got other ends, or have ended since. It is shown until the next count.
+	closed  int64 // expired or disabled codes with uses left
+	// These fields detect a slightly stale total, which is served until the next count. The causes
+	// are redemptions during the count, rollbacks (those of deleted codes free nothing), validity
+	// changes and expirations.
 	rough                       bool
 	rolledBack, validityChanged int64
-	until                       int64 // when the next code ends, unix ms
-	next                        int64 // when many codes may be counted again, unix ms
+	until                       int64 // next code expiration, Unix milliseconds
+	next                        int64 // earliest background recount, Unix milliseconds
 }
 
-// limitOfCodes is how often the codes of a campaign can be used in all; nil if there is no such number, or it is not known.
+// limitOfCodes returns the total uses that a campaign's codes allow, or nil if unlimited or
+// unknown.
 func (e *Offers) limitOfCodes(m *catalog.Campaign, n *views.Counts) *wire.Allowance {
 	codes := n.Issued - n.Deleted
-	// Cards are made as they are sold, and give what is on them. With other codes than the shards have the views are behind.
+	// Cards are issued on sale and limited by balance. A count mismatch means that the views lag.
 	if !hasFixedCodes(m) && !IsShared(m) || m.Voucher.Type != wire.VoucherDiscount || codes == 0 || codes != e.CodesOf(m) {
 		return nil
 	}
@@ -71,7 +73,7 @@ func (e *Offers) limitOfCodes(m *catalog.Campaign, n *views.Counts) *wire.Allowa
 	if !sum.limited || used > limit {
 		return nil
 	}
-	// Of many codes, each is in the cart of who has got it: that turns nobody away.
+	// With many codes, each is reserved by its own recipient and blocks no other customer.
 	allReserved := codes == 1 && used < limit && used+locked >= limit
 	return &wire.Allowance{Limit: limit, Used: used, Locked: locked, UsedUp: used == limit, AllReserved: allReserved, CodesClosed: sum.closed}
 }
@@ -84,7 +86,7 @@ func (e *Offers) usesNow(m *catalog.Campaign) (used, locked int64) {
 	return used, locked
 }
 
-// sumOfCodes is empty until many codes are counted.
+// sumOfCodes returns zero until a background count has finished.
 func (e *Offers) sumOfCodes(m *catalog.Campaign, n *views.Counts) codeSum {
 	asked, codes := codesAsked{m.Ordinal, m.Voucher.Quantity}, n.Issued-n.Deleted
 	anew := codeSum{state: codesState{n.Issued, n.Deleted, n.LimitsChanged}, rolledBack: n.RolledBack, validityChanged: n.ValidityChanged, until: shard.AlwaysUntil}
@@ -117,7 +119,7 @@ func (e *Offers) sumOfCodes(m *catalog.Campaign, n *views.Counts) codeSum {
 	return known
 }
 
-// countUses goes through the codes of a campaign, and completes sum.
+// countUses scans a campaign's codes to complete sum.
 func (e *Offers) countUses(ctx context.Context, m *catalog.Campaign, sum codeSum) (codeSum, error) {
 	before, _ := e.usesNow(m)
 	now := e.core.Clock.UnixMilli()
@@ -155,8 +157,8 @@ func (e *Offers) countUses(ctx context.Context, m *catalog.Campaign, sum codeSum
 		}
 		more = page.More
 	}
-	// Who redeemed during the count may be in both, so this is never too little. all is exact, unless uses have moved in or
-	// belong to deleted codes.
+	// Concurrent redemptions may count twice, so this is an upper bound. all is exact unless uses
+	// were imported or belong to deleted codes.
 	after, _ := e.usesNow(m)
 	if sum.uses = left + max(before, after); sum.state.deleted == 0 {
 		sum.uses = min(sum.uses, all)
@@ -185,7 +187,7 @@ func (s *codeSums) putLocked(asked codesAsked, sum codeSum) {
 	s.of[asked] = sum
 }
 
-// begin reports that a count is due, to one caller until its sum is put.
+// begin claims a due recount. Only one caller succeeds until put is called.
 func (s *codeSums) begin(asked codesAsked, now int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -13,10 +13,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// pace reads the last seven days of a running campaign, and says when its limits are reached if that goes on.
+// pace projects when a running campaign reaches its limits, from its last seven days.
 func (s *survey) pace(r *progress) error { return s.paceAfter(r, r.of) }
 
-// paceAfter is pace for r.of, which is what a change would make of stored.
+// paceAfter forecasts r.of, a proposed version of stored.
 func (s *survey) paceAfter(r *progress, stored *catalog.Campaign) error {
 	if r.recent != nil {
 		return nil
@@ -50,7 +50,8 @@ func (s *survey) paceAfter(r *progress, stored *catalog.Campaign) error {
 	return nil
 }
 
-// discountsBetween cuts a time at the minutes in which the terms of a campaign changed. Each span has its discount.
+// discountsBetween splits an interval at the minutes in which the campaign's terms changed, and
+// returns each span's discount.
 func (s *survey) discountsBetween(m *catalog.Campaign, from, until int64) (edges []int64, discounts [][]byte) {
 	edges, discounts = []int64{until}, [][]byte{m.Voucher.Discount}
 	for i := 0; m.Terms >= from && i < len(m.Former); i++ { // newest first
@@ -66,7 +67,8 @@ func (s *survey) discountsBetween(m *catalog.Campaign, from, until int64) (edges
 	return edges, discounts
 }
 
-// changedAt is when a campaign was changed at an index of the catalog; 0 if that was not in the last seven days.
+// changedAt returns the time of the campaign update at a catalog index, or 0 if older than seven
+// days.
 func (s *survey) changedAt(index uint64) int64 {
 	if s.changes == nil {
 		s.changes = map[uint64]int64{}
@@ -80,26 +82,27 @@ func (s *survey) changedAt(index uint64) int64 {
 	return s.changes[index]
 }
 
-// costsTimes is how many times as much the same orders cost with a discount as with a former one. That is
-// known where the two differ in nothing but their percentage or their amount.
+// costsTimes returns the cost of a discount relative to a former one. It is known if they differ
+// only in percentage or amount.
 func costsTimes(former, now []byte) (times float64, known bool) {
 	if bytes.Equal(former, now) {
 		return 1, true
 	}
 	a, _, errA := promo.DecodeDiscount(former)
 	b, _, errB := promo.DecodeDiscount(now)
-	was, is := float64(a.PercentOff)+float64(a.AmountOff), float64(b.PercentOff)+float64(b.AmountOff) // a discount has one of them
+	was, is := float64(a.PercentOff)+float64(a.AmountOff), float64(b.PercentOff)+float64(b.AmountOff) // only one is set
 	a.PercentOff, a.AmountOff = b.PercentOff, b.AmountOff
 	if errA != nil || errB != nil || was == 0 || !reflect.DeepEqual(a, b) {
 		return 1, false
 	}
 	if b.AmountLimit > 0 || b.AggregatedAmountLimit > 0 {
-		return max(1, is/was), true // an order that reached the cap may still reach it
+		return max(1, is/was), true // capped orders may stay capped
 	}
 	return is / was, true
 }
 
-// foresee says when a limit is reached, of which some uses took so much between two instants, and what it lacks until end.
+// foresee extrapolates the usage in an interval to the limit's exhaustion time and its shortfall at
+// end.
 func foresee(a *wire.Allowance, taken float64, uses, from, until, end int64) {
 	if a == nil || a.Period != "" || taken <= 0 {
 		return
@@ -119,7 +122,7 @@ func foresee(a *wire.Allowance, taken float64, uses, from, until, end int64) {
 	}
 }
 
-// foreseeChange says how long the limits of a running campaign would last after a change.
+// foreseeChange forecasts a running campaign's limits after a change.
 func (s *survey) foreseeChange(ctx context.Context, stored, changed *catalog.Campaign, counts *views.Counts, out *wire.Preflight) error {
 	if stateOfCampaign(stored, s.now) != wire.StateRunning {
 		return nil

@@ -16,52 +16,53 @@ import (
 // Thresholds at which a running campaign needs attention; see docs/guides/campaigns.md.
 const (
 	minuteMillis = int64(60_000)
-	// paceMillis is the time whose pace is taken to go on: a week has each weekday once.
+	// paceMillis is the sampling window, which covers each weekday once.
 	paceMillis = 7 * 24 * 60 * minuteMillis
-	// paceUsesMin uses make a pace: fewer may be one customer, or a trial.
+	// paceUsesMin is the minimum sample. Fewer uses may be one customer or a test.
 	paceUsesMin = 5
-	// paceMillisMin is the shortest time that makes a pace: a day has its quiet hours. Where a tenth of a limit
-	// is gone, nobody can wait that long, and rushMillisMin is enough.
+	// paceMillisMin is the minimum window, which covers quiet hours. Once a tenth of a limit is
+	// used, rushMillisMin suffices.
 	paceMillisMin, rushMillisMin = 24 * 60 * minuteMillis, 60 * minuteMillis
-	// warnMillis is how long before its end a limit is told of: time to ask for more.
+	// warnMillis is the advance warning before a limit runs out.
 	warnMillis = 2 * paceMillis
-	// earlyMillis is the same for a campaign that was promised until a day: a month, so that a raise that is too small is told of.
+	// earlyMillis is warnMillis for a campaign with an end date. It is longer, to expose an
+	// insufficient increase.
 	earlyMillis = 30 * 24 * 60 * minuteMillis
-	// reachTimes: what is missing is said for at most so many times the span in which the pace was measured.
+	// reachTimes bounds a shortfall forecast, as a multiple of the sampled span.
 	reachTimes = 10
-	// foreseenMillis bounds a forecast: beyond a year it says nothing.
+	// foreseenMillis bounds a forecast to a year.
 	foreseenMillis = 52 * paceMillis
-	// soonMillis before its end a campaign is told of: a weekend and a day.
+	// soonMillis is the advance warning before a campaign ends: a weekend and a day.
 	soonMillis = 3 * 24 * 60 * minuteMillis
-	// littlePart: with less than one in so many free, a limit is nearly used up at any pace.
+	// A limit with less than 1/littlePart left is nearly exhausted at any rate.
 	littlePart = 10
-	// manyRefusals in a week are more than a few customers who try twice.
+	// manyRefusals per week is more than a few customers retrying.
 	manyRefusals = 20
 )
 
-// survey is one look at the campaigns of a project.
+// survey holds the state of one overview request.
 type survey struct {
 	e       *Offers
 	c       *core.Call
 	p       *catalog.Project
 	now     int64
-	refused map[uint32]map[string]int64 // of the last seven days, by campaign and reason
+	refused map[uint32]map[string]int64 // last seven days, by campaign and reason
 	changes map[uint64]int64            // see changedAt
 }
 
-// progress is a row of the overview on its way.
+// progress is an overview row under construction.
 type progress struct {
 	wire.CampaignProgress
 	of      *catalog.Campaign
 	place   [4]int64
 	codes   int64
-	limits  []measured    // those that the campaign names for all of its codes
+	limits  []measured    // campaign-wide
 	measure string        // of Budget
 	counted bool          // count has run
-	recent  *views.Bucket // uses and codes of the last seven days, once pace has run
+	recent  *views.Bucket // last seven days; set by survey.pace
 }
 
-// measured is a limit with what it counts, and the instant from which it does.
+// measured is a limit with its measure and the start of its period.
 type measured struct {
 	*wire.Allowance
 	measure string
@@ -80,7 +81,7 @@ func (s *survey) countRefusals(ctx context.Context) (incomplete bool, err error)
 	return incomplete, err
 }
 
-// judge says whether a running campaign needs somebody, and why most of all.
+// judge sets the most urgent reason that a running campaign needs attention.
 func (s *survey) judge(ctx context.Context, r *progress) error {
 	if err := s.count(ctx, r); err != nil {
 		return err
@@ -96,9 +97,10 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		r.Attention = wire.AttentionLimitRefuses
 		return nil
 	}
-	// A limit with a period is meant to be reached, and is free again soon.
+	// Periodic limits are expected to be reached, and reset soon.
 	limits := slices.DeleteFunc([]*wire.Allowance{r.Uses, r.Budget}, func(a *wire.Allowance) bool { return a == nil || a.Period != "" })
-	// The first few uses say little of a pace. Without an end a limit is meant to be reached some day.
+	// Early usage predicts little. Without an end date, a limit is expected to be reached
+	// eventually.
 	gone, ahead := int64(2), warnMillis
 	if r.of.End != 0 {
 		gone, ahead = littlePart, min(earlyMillis, r.of.End-s.now)
@@ -116,7 +118,7 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		return a.Free()*littlePart < a.Limit || hasPace(a) && at != 0 && at < s.now+ahead
 	}
 	switch m := r.of; {
-	case hasFixedCodes(m) && r.codes == 0 && m.Voucher.Type != wire.VoucherGift: // cards are made as they are sold
+	case hasFixedCodes(m) && r.codes == 0 && m.Voucher.Type != wire.VoucherGift: // cards are issued on sale
 		r.Attention = wire.AttentionNoCodes
 	case r.mostCodesAreOff():
 		r.Attention = wire.AttentionCodesOff
@@ -124,9 +126,11 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		r.Attention = wire.AttentionRunsOut
 	case r.Refused >= manyRefusals && r.Refused > r.recent.Redemptions && !s.isMended(ctx, r):
 		r.Attention = wire.AttentionRefused
-	case fewCodes && r.recent.HandedOut > 0 && r.recent.HandedOut != r.recent.Issued: // else each is made for who gets it
+	// otherwise codes are issued on demand
+	case fewCodes && r.recent.HandedOut > 0 && r.recent.HandedOut != r.recent.Issued:
 		r.Attention = wire.AttentionFewCodes
-	case m.End != 0 && m.End < s.now+soonMillis && m.End-max(m.Start, m.Created) > paceMillis: // a short one is meant to end
+	// short campaigns are expected to end
+	case m.End != 0 && m.End < s.now+soonMillis && m.End-max(m.Start, m.Created) > paceMillis:
 		r.Attention = wire.AttentionEndsSoon
 	}
 	return nil
@@ -136,13 +140,13 @@ func (r *progress) mostCodesAreOff() bool {
 	return r.CodesOff > 0 && (r.codes-r.CodesOff)*littlePart < r.codes
 }
 
-// isUsedUp reports a limit that is used up for good.
+// isUsedUp reports whether a lifetime limit is exhausted.
 func (r *progress) isUsedUp() bool {
 	return slices.ContainsFunc([]*wire.Allowance{r.Uses, r.Budget}, func(a *wire.Allowance) bool { return a != nil && a.Period == "" && a.UsedUp })
 }
 
-// isMended reports a campaign that was changed, or one of its rules, and has not been refused for its most
-// frequent reason since. Refusals are counted by the minute, so that of the change is left out.
+// isMended reports whether the most frequent decline has stopped since the campaign or its rules
+// changed. Counts are per minute, so the minute of the change is excluded.
 func (s *survey) isMended(ctx context.Context, r *progress) bool {
 	m, v := r.of, s.e.core.Catalog.View()
 	changed := m.Updated
@@ -156,14 +160,13 @@ func (s *survey) isMended(ctx context.Context, r *progress) bool {
 	}
 	since, missing, err := s.e.countsOfAll(ctx, &refusals.CountQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true,
 		Key: r.RefusedKey, ByCause: true, From: wholeMinute(changed) + minuteMillis})
-	// Where that is not known, it still needs somebody.
+	// If in doubt, keep the warning.
 	return err == nil && len(missing) == 0 && !slices.ContainsFunc(since.Rows, func(c refusals.Count) bool { return c.Cause == r.RefusedCause })
 }
 
-// hasFixedCodes reports a campaign that makes no codes as they are needed.
+// hasFixedCodes reports whether a campaign does not generate codes on demand.
 func hasFixedCodes(m *catalog.Campaign) bool { return m.Type == wire.CampaignStatic && !IsPromotion(m) }
 
-// count reads the counters of a campaign.
 func (s *survey) count(ctx context.Context, r *progress) error {
 	if r.counted {
 		return nil
@@ -185,8 +188,8 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 		}
 	}
 	s.countCodes(r, &n)
-	mostly := ""                                   // a key and its cause
-	for key, times := range s.refused[m.Ordinal] { // order: a tie goes to the first key of the alphabet
+	mostly := ""                                   // key and cause
+	for key, times := range s.refused[m.Ordinal] { // order: ties go to the alphabetically first key
 		r.Refused += times
 		if most := s.refused[m.Ordinal][mostly]; times > most || times == most && key < mostly {
 			mostly = key
@@ -196,7 +199,7 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 	return nil
 }
 
-// countCodes adds the limits that a fixed number of codes is.
+// countCodes adds the limits implied by a fixed set of codes.
 func (s *survey) countCodes(r *progress, n *views.Counts) {
 	if hasFixedCodes(r.of) && n.Held > 0 {
 		r.CodesLeft = wire.Some(max(0, r.codes-n.Held))
@@ -206,11 +209,11 @@ func (s *survey) countCodes(r *progress, n *views.Counts) {
 	}
 }
 
-// limitedBy keeps the limit of uses, and the one of money, of which the smallest part is free.
+// limitedBy tracks the tightest usage limit and the tightest budget.
 func (r *progress) limitedBy(measure string, a *wire.Allowance) {
 	free := func(a *wire.Allowance) float64 {
 		if a.UsedUp && a.Period == "" {
-			return -1 // the next period does not mend it
+			return -1 // never resets
 		}
 		if a.UsedUp || a.AllReserved {
 			return 0
@@ -227,7 +230,7 @@ func (r *progress) limitedBy(measure string, a *wire.Allowance) {
 
 func wholeMinute(at int64) int64 { return at - at%minuteMillis }
 
-// complete reads what only the rows of a page need.
+// complete loads the data that only displayed rows need.
 func (s *survey) complete(ctx context.Context, r *progress) error {
 	if err := s.count(ctx, r); err != nil {
 		return err

@@ -8,16 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// limitRefuses reports a limit of the whole campaign that has refused a customer, in its period and, unless it is used up,
-// since the campaign was changed. A budget does so long before it is used up: what does not fit is refused whole. The row then
-// shows that limit.
+// limitRefuses reports whether a campaign-wide limit has caused a decline in its period and, unless
+// exhausted, since the last update. A budget declines oversized discounts long before it is
+// exhausted. The row then shows that limit.
 func (s *survey) limitRefuses(ctx context.Context, r *progress) bool {
 	m := r.of
 	for _, key := range [...]string{wire.KeyBudgetExceeded, wire.KeyQuantityExceeded} {
 		if s.refused[m.Ordinal][key+" "+wire.ScopePerCampaign] == 0 {
 			continue
 		}
-		// A refusal does not say which limit it was. The one with the least rest would refuse it, too.
+		// Declines do not identify the limit, so blame the one with the least left.
 		var least *measured
 		var from int64
 		for i := range r.limits {
@@ -29,7 +29,7 @@ func (s *survey) limitRefuses(ctx context.Context, r *progress) bool {
 				least = l
 			}
 		}
-		if least != nil && !least.UsedUp { // one that is used up was not mended by the change
+		if least != nil && !least.UsedUp { // the update may have fixed it
 			from = max(from, m.Updated)
 		}
 		if least == nil || key == wire.KeyQuantityExceeded && !least.UsedUp || !s.refusedSince(ctx, r, key, from) {
@@ -41,11 +41,12 @@ func (s *survey) limitRefuses(ctx context.Context, r *progress) bool {
 	return false
 }
 
-// reservationsRefuse reports a limit of which open carts leave too little: for any use, or for an order of the last minutes.
-// One with a period is meant to be reached, and counts only when it has refused somebody.
+// reservationsRefuse reports whether reservations leave too little of a limit for any use, or for a
+// recent order. A periodic limit counts only after a decline.
 func (s *survey) reservationsRefuse(ctx context.Context, r *progress) bool {
 	var least *measured
-	limits := append(slices.Clip(r.limits), measured{Allowance: r.Uses, measure: wire.MeasureRedemptions}) // it may be that of a code
+	// may be a code's limit
+	limits := append(slices.Clip(r.limits), measured{Allowance: r.Uses, measure: wire.MeasureRedemptions})
 	for i := range limits {
 		switch l := &limits[i]; {
 		case l.Allowance == nil || l.Locked == 0:
@@ -64,10 +65,10 @@ func (s *survey) reservationsRefuse(ctx context.Context, r *progress) bool {
 	return true
 }
 
-// reservedMillis is how long a refusal says something of the carts that are open: about the time of a checkout.
+// reservedMillis is how long a decline reflects current reservations: about one checkout.
 const reservedMillis = 15 * minuteMillis
 
-// refusedBy has the row show a limit as the one that refuses.
+// refusedBy shows l as the row's blocking limit.
 func (r *progress) refusedBy(l *measured) {
 	if l.Refuses = true; l.measure == wire.MeasureRedemptions {
 		r.Uses = l.Allowance
@@ -76,13 +77,14 @@ func (r *progress) refusedBy(l *measured) {
 	}
 }
 
-// refusedSince reports a refusal by a limit of the campaign from an instant on. Where that is not known, it needs somebody.
+// refusedSince reports whether a campaign limit has caused a decline since from. It returns true if
+// unknown.
 func (s *survey) refusedSince(ctx context.Context, r *progress, key string, from int64) bool {
 	m := r.of
 	if from <= max(m.Created, s.now-paceMillis) {
 		return true
 	}
-	// Counters go by the minute. Of the minute of a change the newest refusals have the instants.
+	// Counters are per minute, so check the partial minute in the recent declines.
 	whole := wholeMinute(from + minuteMillis - 1)
 	counts, missing, err := s.e.countsOfAll(ctx, &refusals.CountQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true, Key: key, ByCause: true, From: whole})
 	if err != nil || len(missing) > 0 || slices.ContainsFunc(counts.Rows, func(c refusals.Count) bool { return c.Cause == wire.ScopePerCampaign }) {
@@ -93,5 +95,4 @@ func (s *survey) refusedSince(ctx context.Context, r *progress, key string, from
 	return err != nil || slices.ContainsFunc(newest.Records, func(one refusals.Record) bool { return one.Cause == wire.ScopePerCampaign })
 }
 
-// refusalsLookedAt is a page of the list of refusals.
 const refusalsLookedAt = 100

@@ -14,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// weeks are this week until the end of the present minute, and the last one until the clocks showed the same.
+// weeks holds this week through the current minute, and last week through the same local time.
 type weeks struct {
 	zone       *time.Location
 	this, last promo.Interval
@@ -29,7 +29,7 @@ func (e *Offers) weeksAt(p *catalog.Project, now int64) weeks {
 	return w
 }
 
-// WeekOverview sums up this week of the project beside the last one, as of the views.
+// WeekOverview compares the project's current week with the previous one, as of the views.
 func (e *Offers) WeekOverview(ctx context.Context, c core.Call) (*wire.WeekOverview, error) {
 	_, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -37,7 +37,7 @@ func (e *Offers) WeekOverview(ctx context.Context, c core.Call) (*wire.WeekOverv
 	}
 	now := e.core.Clock.UnixMilli()
 	w := e.weeksAt(p, now)
-	days := []int64{w.last.From} // when each of the fourteen begins, and when the last one ends
+	days := []int64{w.last.From} // boundaries of 14 days
 	for range 14 {
 		day, _ := promo.Day.At(days[len(days)-1], w.zone)
 		days = append(days, day.Until)
@@ -71,7 +71,7 @@ func (e *Offers) WeekOverview(ctx context.Context, c core.Call) (*wire.WeekOverv
 	return out, nil
 }
 
-// sumBetween adds the spans that begin from one instant until before another.
+// sumBetween totals the spans that start in [from, until).
 func sumBetween(spans []views.Bucket, from, until int64) wire.WeekSums {
 	out := wire.WeekSums{From: wire.Time(from), Until: wire.Time(until)}
 	for i := range spans {
@@ -84,7 +84,7 @@ func sumBetween(spans []views.Bucket, from, until int64) wire.WeekSums {
 	return out
 }
 
-// refusedBetween counts what all nodes refused in a project. An overview is worth having without it.
+// refusedBetween counts a project's declines on all nodes, tolerating incomplete results.
 func (e *Offers) refusedBetween(ctx context.Context, c *core.Call, p *catalog.Project, from, until int64) (_ refusals.Counts, incomplete bool, _ error) {
 	found, missing, err := e.countsOfAll(ctx, &refusals.CountQuery{Project: p.Ordinal, From: from, Until: until, ByCause: true})
 	switch {

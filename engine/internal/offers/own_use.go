@@ -11,15 +11,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What an order has taken is its own. A shop that asks again for an order that was redeemed, since the customer takes one
-// piece more or pays at the second try, asks what the codes would give that order: its own use, its own part of a budget
-// and what its gift card has paid are not in its way. With a session it reserves what it would take more.
+// Validating an order that was already redeemed ignores the order's own uses, budget share and card
+// payments. With a session, only the increase is reserved.
 //
-// A public key sees only orders of the customer whom its token proves. Else strangers learn by trying numbers of orders what
-// was bought, and with which codes.
+// A public key sees only the orders of its token's customer. Otherwise guessing source IDs would
+// reveal purchases and codes.
 
-// leaveOwn takes out of what was read what the order of a validation has taken itself, and reports whether there was any.
-// It looks only where that may matter: a code is refused, a card pays, or something is to be reserved.
+// leaveOwn subtracts the order's own usage from the loaded state and reports whether there was any.
+// It looks only if a code is declined, a card pays or the request reserves.
 func (co *checkout) leaveOwn(ctx context.Context) (own bool, err error) {
 	o := co.req.Order
 	if co.group == nil || o == nil || wire.Unnamed(o.SourceID) || IsStranger(co.C) {
@@ -30,7 +29,7 @@ func (co *checkout) leaveOwn(ctx context.Context) (own bool, err error) {
 	}
 	redeemed, err := co.E.redeemedOnNumber(ctx, co.C, co.project, []byte(o.SourceID))
 	switch {
-	case errors.Is(err, errViewsBehind): // it is in its own way until the lists are there
+	case errors.Is(err, errViewsBehind): // the usage counts until the views are built
 		return false, nil
 	case redeemed == nil || err != nil || !co.sees(redeemed):
 		return false, OrNil(co.C, err)
@@ -47,23 +46,24 @@ func (co *checkout) leaveOwn(ctx context.Context) (own bool, err error) {
 	return own, OrNil(co.C, err)
 }
 
-// leaveUse takes one redemption out of what was read of its code. back is what of it was given back.
+// leaveUse subtracts one redemption, of which back was rolled back.
 func (ld *loader) leaveUse(p *redeemable, red *shard.Record, back int64) {
 	ld.leaveCode(&p.Look.View, red, back)
 	ld.leaveMeters(p, red, back, false)
 	p.had = ownUse{true, p.had.credits + max(red.Gift-back, 0)}
 }
 
-// ownUse is what the order of a validation has of a code.
+// ownUse is an order's existing usage of a code.
 type ownUse struct {
 	stands  bool
 	credits int64
 }
 
-// takesMore is false for a code of which the order of a validation has all that it asks for: nothing is reserved of that.
+// takesMore is false if the order's existing usage covers the request, so nothing is reserved.
 func (p *part) takesMore() bool { return !p.had.stands || p.use.Gift > p.had.credits }
 
-// proposed is what the log is asked of the code. Of a card that has paid, it is what that is to pay more.
+// proposed returns the code's part of the command. For a card that has paid, that is only the
+// increase.
 func (p *part) proposed() shard.Part {
 	use := p.use
 	if more := use.Gift - p.had.credits; p.had.stands {
@@ -72,12 +72,12 @@ func (p *part) proposed() shard.Part {
 	return use
 }
 
-// proposedAt is the code at a place in the command.
+// proposedAt returns the code at an index of the command.
 func (ev *Evaluation) proposedAt(place uint8) *part {
 	return slices.DeleteFunc(slices.Clone(ev.chosen), func(p *part) bool { return !p.takesMore() })[place]
 }
 
-// sees reports whether the caller may know what was written of an order.
+// sees reports whether the caller may read the stored order.
 func (in *input) sees(o *ShopOrder) bool {
 	page := core.AsShopper(in.C)
 	if page == nil {
@@ -87,7 +87,7 @@ func (in *input) sees(o *ShopOrder) bool {
 	return page.Customer != (coupon.ID{}) && whose != (coupon.ID{}) && in.E.IsOnePerson(page.Customer, whose)
 }
 
-// customer is whose an order is: whom the shop has named, else who redeemed on it first.
+// customer returns the order record's customer, or else the first redeemer.
 func (o *ShopOrder) customer() coupon.ID {
 	if o.Sale != nil && o.Sale.Customer != (coupon.ID{}) {
 		return o.Sale.Customer
@@ -100,21 +100,21 @@ func (o *ShopOrder) customer() coupon.ID {
 	return coupon.ID{}
 }
 
-// leaveCode takes it out of the code's own counters.
+// leaveCode subtracts red from the code's own counters.
 func (ld *loader) leaveCode(v *shard.CodeView, red *shard.Record, back int64) {
 	if red.Customer != (coupon.ID{}) && red.Customer == ld.customer.Who() {
 		v.CustomerUses--
 	}
 	if red.IsPast() {
-		return // it took nothing else
+		return // imports consume nothing else
 	}
 	if v.Used--; v.IsGift {
 		v.Balance += red.Gift - back
 	}
 }
 
-// leaveMeters takes it out of the limits of a code, which may be another one. An order is counted once there, whatever
-// number of codes it has: counted says that another code's redemption has left it out already.
+// leaveMeters subtracts red from the limits of p, which may be a different code. counted means that
+// the order amount was already subtracted for a sibling.
 func (ld *loader) leaveMeters(p *redeemable, red *shard.Record, back int64, counted bool) {
 	shard.EachTake(red, back, func(meter coupon.Hash, m shard.Measure, n int64) {
 		for i := range p.takes {

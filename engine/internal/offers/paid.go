@@ -14,52 +14,48 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A gift card pays for an order what earlier requests have left of it. A shop whose payment fails, and
-// which redeems the card again under a new key without a rollback, means the same payment: it gets the
-// first answer. Only while all that a card pays is no more than what the order costs behind its
-// discounts does it pay again, as in a payment by steps.
+// A gift card pays at most the balance that earlier requests left on the order. A shop that redeems
+// the card again under a new key, after a failed payment and without a rollback, gets the first
+// response. The card pays again only while its total fits the discounted order, as with
+// installments.
 //
-// The same look says what codes of earlier requests leave to those of this one (paid_steps.go).
-//
-// What was redeemed on the order before, the views know, also of years ago. The command says up to
-// which record that was looked at (shard/table_paid.go). While the views are built again nothing is
-// known of the discounts of earlier requests; what the card itself has paid, the journal and the history
-// say.
+// Earlier redemptions are read from the views, which include archived records. The command carries
+// the journal position of that read, for the shard to verify. While the views are rebuilt, earlier
+// discounts are unknown, and the card's own payments come from the journal and history.
 
-// paidWaitMax bounds the wait for the views, which are some milliseconds behind.
+// paidWaitMax bounds the wait for the views, which normally lag by milliseconds.
 const paidWaitMax = time.Second
 
-// paidBefore is what earlier requests did to the order of this one.
+// paidBefore summarizes the active redemptions of earlier requests on the order.
 type paidBefore struct {
-	asked    bool  // for the cards of this request
-	amount   int64 // the most that the order cost
-	discount int64 // that stands, by codes that this request does not name
-	others   int64 // that stands, by cards that this request does not name
-	taken    int64 // that stands, by whatever code or card
+	asked    bool  // the shard must verify that this is current
+	amount   int64 // largest order amount
+	discount int64 // by codes not in this request
+	others   int64 // paid by cards not in this request
+	taken    int64 // by all codes and cards
 	cards    []paidByCard
-	repeated bool // the receipt is of an earlier payment, under another key
+	repeated bool // the receipt is an earlier payment under another key
 
-	addedBy coupon.ID // the request that was read last
-	added   int64     // what the units cost that it has added
+	addedBy coupon.ID // the request read last
+	added   int64     // cost of its free units
 
-	initial int64 // the most that the order cost before any code
+	initial int64 // largest order amount before any code
 	steps   []stepBefore
-	meant   *wire.Order // which order the request means; nil for what it says
-	isLess  bool        // the order costs less than when something was redeemed on it
+	meant   *wire.Order // overrides the request's order unless nil
+	isLess  bool        // the order amount has dropped since a redemption
 
 	orderRead bool
 	order     *ShopOrder // nil if it has no redemptions
 	stack     orderStack
 }
 
-// paidByCard is what a card has paid for the order and not got back.
 type paidByCard struct {
 	part  *redeemable
 	sum   int64
 	first shard.Record
 }
 
-// readPaid reads what was redeemed on the order, where that changes what the request takes.
+// readPaid loads the order's earlier redemptions if they can affect the request.
 func (ld *loader) readPaid(ctx context.Context) error {
 	ld.paid = paidBefore{}
 	if ld.req.Order == nil || wire.Unnamed(ld.req.Order.SourceID) {
@@ -78,7 +74,7 @@ func (ld *loader) readPaid(ctx context.Context) error {
 	if o == nil || err != nil {
 		return err
 	}
-	if !ld.sees(o) { // all the same a card pays once
+	if !ld.sees(o) { // a card still pays only once
 		return OrNil(ld.C, o.EachCode(func(red *shard.Record, back int64, stands bool) error {
 			return ld.notePaid(red, back, stands && ld.named(red) != nil)
 		}))
@@ -100,7 +96,6 @@ func (ld *loader) readPaid(ctx context.Context) error {
 	return OrNil(ld.C, err)
 }
 
-// leaveReturned takes the goods that came back out of what the order costs.
 func (p *paidBefore) leaveReturned(o *ShopOrder) error {
 	cost, err := returnedGoods(o)
 	p.amount, p.initial = max(p.amount-cost, 0), max(p.initial-cost, 0)
@@ -116,7 +111,7 @@ func (in *input) namesCard() bool {
 	return false
 }
 
-// sparesOrders reports whether all nodes know the rule. From then on it holds.
+// sparesOrders reports whether every node supports OrdersVersion. A true result is cached.
 func (e *Offers) sparesOrders(ctx context.Context) (bool, error) {
 	if e.sparing.Load() {
 		return true, nil
@@ -131,7 +126,7 @@ func (e *Offers) sparesOrders(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// redeemedBefore finds the redemptions on the order; nil where there can be none.
+// redeemedBefore returns the order with its redemptions, or nil if it has none.
 func (ld *loader) redeemedBefore(ctx context.Context) (*ShopOrder, error) {
 	o, err := ld.E.redeemedOnNumber(ctx, ld.C, ld.project, ld.orderNumber())
 	if errors.Is(err, errViewsBehind) {
@@ -146,16 +141,16 @@ func (ld *loader) redeemedBefore(ctx context.Context) (*ShopOrder, error) {
 	return o, OrNil(ld.C, err)
 }
 
-// orderNumber is the shop's, in memory of the redemption.
+// orderNumber returns the source ID in a reused buffer.
 func (ld *loader) orderNumber() []byte {
 	ld.buf.number = append(ld.buf.number[:0], ld.req.Order.SourceID...)
 	return ld.buf.number
 }
 
-// errViewsBehind: the views do not know all redemptions on an order yet, and did not within paidWaitMax.
+// errViewsBehind reports that the views did not catch up within paidWaitMax.
 var errViewsBehind = errors.New("the order's redemption index is being built")
 
-// redeemedOnNumber finds what was redeemed on an order of the shop; nil where there can be nothing.
+// redeemedOnNumber returns an order with its redemptions, or nil if it has none.
 func (e *Offers) redeemedOnNumber(ctx context.Context, c *core.Call, p *catalog.Project, number []byte) (*ShopOrder, error) {
 	some := false
 	var err error
@@ -195,7 +190,7 @@ func (e *Offers) awaitPaid(ctx context.Context, shard int, seq uint64) error {
 	return e.Views.WaitFor(ctx, shard, seq)
 }
 
-// paidUnseen lets a card pay that has paid nothing for the order, though the views are not there.
+// paidUnseen is the fallback without views. It admits only cards that have not paid for the order.
 func (ld *loader) paidUnseen() error {
 	number := []byte(ld.req.Order.SourceID)
 	for i := range ld.Codes {
@@ -219,10 +214,10 @@ func (ld *loader) paidUnseen() error {
 	return nil
 }
 
-// notePaid adds one redemption on the order. back is what of it was given back.
+// notePaid adds one redemption, of which back was rolled back.
 func (ld *loader) notePaid(red *shard.Record, back int64, stands bool) error {
 	own := ld.named(red)
-	if !stands || ld.quote && own != nil { // a validation asks for it anew
+	if !stands || ld.quote && own != nil { // a quote prices its own codes again
 		return nil
 	}
 	amount, err := ld.orderWithAdded(red)
@@ -252,8 +247,8 @@ func (ld *loader) notePaid(red *shard.Record, back int64, stands bool) error {
 	return nil
 }
 
-// orderWithAdded is what the order of a redemption cost with the free units that codes of its request have added so far: they
-// are among what these codes took off. The record of a code alone says so, that of one among several does not.
+// orderWithAdded returns red's order amount including the free units that its request has added so
+// far. Only single-code records store it that way.
 func (ld *loader) orderWithAdded(red *shard.Record) (int64, error) {
 	if red.Flags&shard.RecordChild == 0 {
 		return red.Order, nil
@@ -269,7 +264,7 @@ func (ld *loader) orderWithAdded(red *shard.Record) (int64, error) {
 	return red.Order + ld.paid.added, nil
 }
 
-// named is the code of the request that a redemption is of; nil for none.
+// named returns the request's code that red redeemed, or nil.
 func (in *input) named(red *shard.Record) *redeemable {
 	for i := range in.Codes {
 		if v := &in.Codes[i].Look.View; v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
@@ -279,7 +274,8 @@ func (in *input) named(red *shard.Record) *redeemable {
 	return nil
 }
 
-// orderCurrency is that of the cards, which is the order's or refuses them. Without a card the order says it.
+// orderCurrency returns the currency of the first gift card, which must match the order's, or else
+// the order's.
 func (in *input) orderCurrency() uint16 {
 	for i := range in.Codes {
 		if v := &in.Codes[i].Look.View; v.IsGift && !v.InPoints() {
@@ -292,11 +288,10 @@ func (in *input) orderCurrency() uint16 {
 	return homeCurrency(in.project).Numeric()
 }
 
-// isNews reports that the answer rests on what was read of earlier requests.
+// isNews reports whether the result depends on earlier requests.
 func (p *paidBefore) isNews() bool { return p.discount+p.others > 0 || len(p.cards)+len(p.steps) > 0 }
 
-// withTaken adds to the details of an order what earlier requests have taken off the amount that this one
-// says: a shop may say what they left.
+// withTaken stores the earlier deductions that the request's amount does not already reflect.
 func (ev *Evaluation) withTaken(details []byte) []byte {
 	taken := ev.takenBefore()
 	if taken == 0 {
@@ -309,7 +304,7 @@ func (ev *Evaluation) takenBefore() int64 {
 	return max(ev.paid.taken-max(ev.paid.amount-ev.stack.Result().Amount, 0), 0)
 }
 
-// takenBefore is what earlier requests had taken off the order of a record.
+// takenBefore decodes the value stored by withTaken.
 func takenBefore(rec *shard.Record) int64 {
 	taken, n := binary.Uvarint(shard.DetailOf(rec.Details, shard.TagTakenBefore))
 	if n <= 0 {
@@ -318,7 +313,7 @@ func takenBefore(rec *shard.Record) int64 {
 	return int64(taken)
 }
 
-// takeOff shows an order with what earlier requests had taken off it. What was applied stays what this one did.
+// takeOff adds earlier deductions to an order's totals, but not to its applied amounts.
 func takeOff(out *wire.OrderCalculated, taken int64) {
 	if taken = min(taken, out.TotalAmount); taken > 0 {
 		out.DiscountAmount = wire.Some(out.DiscountAmount.Or(0) + taken)
@@ -327,9 +322,9 @@ func takeOff(out *wire.OrderCalculated, taken int64) {
 	}
 }
 
-// leftToPay is the most that a card may pay of what the codes before it have left.
+// leftToPay returns the most that the next card may pay.
 func (ev *Evaluation) leftToPay() int64 {
-	if !ev.paid.isNews() || ev.listed() != nil { // what a card has paid is no question any more
+	if !ev.paid.isNews() || ev.listed() != nil { // reconciled payments have already happened
 		return coupon.AmountMax
 	}
 	now := ev.stack.Result()
@@ -337,14 +332,13 @@ func (ev *Evaluation) leftToPay() int64 {
 	return max(max(now.Amount, ev.paid.amount)-ev.paid.discount-ev.paid.others-own, 0)
 }
 
-// repeats finds the payment that the request would make twice; nil where it pays for the first time, or
-// what is left.
+// repeats returns the earlier payment that the request would duplicate, or nil.
 func (ev *Evaluation) repeats() *shard.Record {
 	if len(ev.paid.cards) == 0 || ev.paysPerRequest() {
 		return nil
 	}
 	if ev.listed() != nil {
-		return nil // whoever wrote the list tells payments apart
+		return nil // reconciliation entries are distinct payments
 	}
 	for i := range ev.paid.cards {
 		c := &ev.paid.cards[i]
@@ -361,7 +355,7 @@ func (ev *Evaluation) repeats() *shard.Record {
 	return nil
 }
 
-// costs is the amount of the order of the request, as a record of it would have it.
+// costs returns the order amount as a record of the given kind would store it.
 func (ev *Evaluation) costs(as *shard.Record) int64 {
 	if as.Flags&shard.RecordChild != 0 {
 		return ev.stack.Result().InitialAmount

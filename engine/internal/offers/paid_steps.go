@@ -9,18 +9,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Codes that come by several requests for one order take off it what they would take if all had come by one: each is
-// computed from what those before it left of the goods. So the steps of the earlier requests are done first, and the
-// record of a request has its own steps alone. Offers whose discounts are computed as v1.1.0 did know nothing of it.
+// Codes sent in separate requests discount an order as if they were stacked in one. The steps of
+// earlier requests are replayed first, but a record stores only its own. This does not apply to
+// v1.1.0 discounts.
 
-// stepBefore is what a code of an earlier request does to the order.
+// stepBefore is the step of a code in an earlier request.
 type stepBefore struct {
 	promo.Step
-	off   int64        // that stands, without what the units cost that the code added
-	items []promo.Item // of the order as it was then; nil where something of the step was given back
+	off   int64        // net of rollbacks and added units
+	items []promo.Item // the lines at that time; nil if partly rolled back
 }
 
-// followsOthers reports whether what was redeemed on the order before changes what the codes of the request do.
+// followsOthers reports whether earlier redemptions affect the request's codes.
 func (ld *loader) followsOthers() bool {
 	if ld.group == nil || ld.assume.AnyOrder || IsStranger(ld.C) {
 		return false
@@ -33,8 +33,8 @@ func (ld *loader) followsOthers() bool {
 	return false
 }
 
-// readSteps reads what the codes of earlier requests did. Cards that pay last are no step: no code takes off what they
-// have paid.
+// readSteps loads the steps of earlier requests. Cards that pay last are excluded, since they do
+// not reduce the discountable amount.
 func (ld *loader) readSteps(o *ShopOrder) error {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
@@ -56,7 +56,7 @@ func (ld *loader) readSteps(o *ShopOrder) error {
 				left = red.Applied // the money, not the points
 			}
 			if !ld.isInOrderCurrency(red) || !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast ||
-				(ld.quote || ld.namesCard()) && ld.named(red) != nil { // asked for anew, or once more
+				(ld.quote || ld.namesCard()) && ld.named(red) != nil { // this request prices it again
 				continue
 			}
 			one := stepBefore{Step: s.Steps[k], off: left}
@@ -70,15 +70,15 @@ func (ld *loader) readSteps(o *ShopOrder) error {
 				ld.paid.steps = append(ld.paid.steps, one)
 			}
 		}
-		if stands { // else the order costs something else by now
+		if stands { // otherwise its amount is obsolete
 			ld.paid.initial = max(ld.paid.initial, s.Order.Amount)
 		}
 	}
 	return nil
 }
 
-// repeatSteps does to the order what the codes of earlier requests did. A shop may say what they have left: of that they
-// take nothing off.
+// repeatSteps applies the earlier steps, except as far as the request's amount already reflects
+// them.
 func (ev *Evaluation) repeatSteps() {
 	ev.cart.order.AlreadyPaid, ev.stepsBefore = 0, 0
 	if ev.priced != coupon.OK || !ev.cart.has {
@@ -103,7 +103,7 @@ func (ev *Evaluation) repeatSteps() {
 	}
 }
 
-// countGivenBefore adds the units that codes of earlier requests make free.
+// countGivenBefore adds the units that earlier requests made free.
 func (ev *Evaluation) countGivenBefore(lines int) {
 	for i := range ev.paid.steps {
 		one := &ev.paid.steps[i]
@@ -146,22 +146,20 @@ func (ev *Evaluation) carryFreeUnits(lines int) {
 	}
 }
 
-// sameLines reports whether the order of an earlier request had the lines of this one.
+// sameLines compares an earlier request's lines with the current ones.
 func (ev *Evaluation) sameLines(before []promo.Item) bool {
 	return before != nil && areSameLines(before, ev.cart.order.Items)
 }
 
-// areSameLines compares the lines of two requests for an order: one may say what a line costs, and the other one its price.
+// areSameLines compares lines, whether they carry a price or an amount.
 func areSameLines(a, b []promo.Item) bool {
 	return slices.EqualFunc(a, b, func(a, b promo.Item) bool {
 		return a.IsSame(&b) && a.Quantity == b.Quantity && costOf(&a) == costOf(&b)
 	})
 }
 
-// ownSteps are what the codes of this request do.
 func (ev *Evaluation) ownSteps() []promo.Step { return ev.stack.Steps()[ev.stepsBefore:] }
 
-// takenByOthers is what the codes of earlier requests take.
 func (ev *Evaluation) takenByOthers() (sum int64) {
 	for _, s := range ev.stack.Steps()[:ev.stepsBefore] {
 		sum += s.Taken()
@@ -169,7 +167,7 @@ func (ev *Evaluation) takenByOthers() (sum int64) {
 	return sum
 }
 
-// ownResult is the order with what this request alone does to it: what its record has.
+// ownResult returns the order with only this request's steps, as its record stores it.
 func (ev *Evaluation) ownResult() (*promo.Result, error) {
 	if ev.stepsBefore == 0 {
 		return ev.stack.Result(), nil

@@ -8,28 +8,26 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// What a customer ordered before is summed up by the views. They are a little behind, but the
-// shard knows which record may have changed a customer's past last: the engine waits for the
-// views to have seen that one, and says in the command up to where it has looked. The shard
-// refuses to redeem on a past that is another by now (shard/table_newest.go), and the engine
-// looks again. Any rule may so speak of earlier orders, with whatever logic around it, and of
-// two first orders at one instant one is the first.
+// A customer's order history comes from the views, which lag. The loader waits for the customer's
+// latest record and puts its journal position in the command. The shard rejects the command if the
+// history has changed since, and the request is retried. Of two concurrent first orders, exactly
+// one is therefore the first.
 
-// earlier is what a redemption knows of its customer's past.
+// earlier is loaded on demand.
 type earlier struct {
-	asked bool // a rule speaks of it
-	known bool // as of the present look
+	asked bool // by a rule
+	known bool // in this attempt
 	promo.Past
 }
 
-// Past returns what the customer ordered before. False: it has not been read yet. Then the request
-// is looked at once more, whatever this look finds.
+// Past returns the customer's order history. If that is not loaded yet, it returns false and forces
+// another attempt.
 func (in *input) Past() (promo.Past, bool) {
 	in.earlier.asked = true
 	return in.earlier.Past, in.earlier.known
 }
 
-// readPast reads it, where a rule has asked.
+// readPast loads the history if a rule needs it.
 func (ld *loader) readPast(ctx context.Context) error {
 	if !ld.earlier.asked {
 		return nil
@@ -59,14 +57,13 @@ func (ld *loader) readPast(ctx context.Context) error {
 	return nil
 }
 
-// orderName is the name of the request's own order, which is no earlier one though the shop may have
-// written it down, or redeemed on it; nil where the request does not say which it is.
+// orderName returns the name of the request's order, which its history excludes, or nil if unnamed.
 func (ld *loader) orderName() ([]byte, error) {
 	name, _, err := ld.orderNamed()
 	return name, err
 }
 
-// orderNamed is orderName, and the record that the order began with where the request names it by its id, else nil.
+// orderNamed is orderName plus the order's first record, if the request names it by ID.
 func (ld *loader) orderNamed() (name []byte, begun *RedeemedOn, err error) {
 	o := ld.req.Order
 	switch {
@@ -90,8 +87,7 @@ func (ld *loader) orderNamed() (name []byte, begun *RedeemedOn, err error) {
 	return begun.Rec.OrderName(), begun, nil
 }
 
-// knownCustomer is the customer, who may have come into being since the request was read, and
-// the guests who turn out to be the same.
+// knownCustomer returns the customer, who may have just been created, and the guests to be merged.
 func (ld *loader) knownCustomer() (who []coupon.ID) {
 	c, state := &ld.customer, ld.customer.group
 	id := c.ID
@@ -123,7 +119,7 @@ func (ld *loader) checkHistory() error {
 	return nil
 }
 
-// pastFlag asks the shard for the same.
+// pastFlag makes the shard verify the history too.
 func (ld *loader) pastFlag() uint16 {
 	if ld.earlier.asked && !ld.earlier.Nobody {
 		return shard.FlagPast

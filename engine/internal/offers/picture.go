@@ -13,17 +13,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A code has two pictures for scanners. Browsers and mail programs open them without a key,
-// so the address is signed:
+// Browsers and email clients load a code's QR code and barcode without an API key, so the URL is
+// signed:
 //
-//	assets/ qr or barcode _ random part of the voucher's id _ signature, 32 characters . png or svg
+//	assets/{qr|barcode}_{voucher ID without prefix}_{32-character signature}.{png|svg}
 
 const (
 	pictureQR      = "qr_"
 	pictureBarcode = "barcode_"
 )
 
-// showVoucher is RenderVoucher for answers that are about the voucher itself.
+// showVoucher extends RenderVoucher for responses about the voucher itself.
 func (e *Offers) showVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher {
 	out := e.RenderVoucher(v, code)
 	if out.ID == "" || out.Deleted {
@@ -41,7 +41,7 @@ func (e *Offers) showVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher
 	return out
 }
 
-// ShowAsMade adds the pictures of a code, which a mail needs, and shows its discount as its campaign does.
+// ShowAsMade adds a code's image URLs and formats an inherited discount like its campaign's.
 func (e *Offers) ShowAsMade(v catalog.View, code *shard.CodeView, out *wire.Voucher) {
 	if out.ID == "" || out.Deleted {
 		return
@@ -65,7 +65,7 @@ func (e *Offers) pictureSignature(voucher string) string {
 	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
 }
 
-// Picture draws a code by the id in its address, with .png, .svg or nothing behind it.
+// Picture renders a code image by asset ID, with an optional .png or .svg suffix.
 func (e *Offers) Picture(id string) (image []byte, contentType string, err error) {
 	var c core.Call
 	name, svg := strings.CutSuffix(id, ".svg")
@@ -84,7 +84,7 @@ func (e *Offers) Picture(id string) (image []byte, contentType string, err error
 	}
 	var l shard.Look
 	if ref := e.Place(new(catalog.Project), place); ref.Known {
-		ref.Group.State.Look(&ref.Query, &l) // of whatever project it is
+		ref.Group.State.Look(&ref.Query, &l) // in any project
 	}
 	if !l.View.Found || e.Gone(&l.View) || !isQR && !codeimage.HasBarcode(string(l.View.Code)) {
 		return nil, "", core.Missing(&c, "asset", id)

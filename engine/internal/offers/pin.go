@@ -10,17 +10,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who names a card that has a PIN gives that, too. Validations, dry runs and explanations are no exception: each of them
-// would tell a guesser as much as a redemption. The shard compares and counts (S16), before anything is evaluated.
+// Every request for a card with a PIN must supply it, including validations, dry runs and
+// explanations, which reveal as much as a redemption. The shard verifies the PIN and counts
+// failures before evaluation (S16).
 
-// triedPIN is what the shard has said of the PIN of a request.
+// triedPIN is the shard's verdict on a request's PIN.
 type triedPIN struct {
-	typed   coupon.PIN // zero: it was not asked
+	typed   coupon.PIN // zero if not tried
 	outcome coupon.Outcome
 }
 
-// checkPINs finds out what stands against each code for its PIN. asked: the shard was asked about one, and all is to be read
-// again.
+// checkPINs verifies each code's PIN. If it returns true, it wrote to the shard and the input must
+// be reloaded.
 func (ld *loader) checkPINs(ctx context.Context) (asked bool, err error) {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
@@ -39,28 +40,28 @@ func (ld *loader) checkPINs(ctx context.Context) (asked bool, err error) {
 	return asked, nil
 }
 
-// needsPIN says whether this request has to give the PIN of a card.
 func (ld *loader) needsPIN(p *redeemable) bool {
 	ask := wire.AskPINTyped
 	if p.campaign != nil && p.campaign.AskPIN != "" {
 		ask = p.campaign.AskPIN
 	}
 	switch {
-	case ld.listed() != nil: // nobody has typed the code
+	case ld.listed() != nil: // reconciliation has no PIN
 		return false
 	case ask == wire.AskPINTyped:
-		return !p.asked.Scanned && !ld.req.Sold || core.AsShopper(ld.C) != nil // a page could only claim it
+		// a browser's claim to have scanned is not trusted
+		return !p.asked.Scanned && !ld.req.Sold || core.AsShopper(ld.C) != nil
 	}
 	return ask == wire.AskPINAlways
 }
 
-// pinKnown is what can be said of the PIN without the log.
+// pinKnown returns the PIN result if it needs no log entry.
 func (ld *loader) pinKnown(p *redeemable) (outcome coupon.Outcome, known bool) {
 	v := &p.Look.View
 	switch {
 	case strings.TrimSpace(p.asked.PIN) == "":
 		return coupon.PINRequired, true
-	case !p.pin.typed.IsZero() && p.pin.typed.Salt == v.PIN.Salt: // else the card has got another one since
+	case !p.pin.typed.IsZero() && p.pin.typed.Salt == v.PIN.Salt: // otherwise the PIN has changed
 		return p.pin.outcome, true
 	case ld.E.pinWaits(v):
 		return coupon.PINWait, true
@@ -68,19 +69,19 @@ func (ld *loader) pinKnown(p *redeemable) (outcome coupon.Outcome, known bool) {
 	return coupon.OK, false
 }
 
-// pinWaits reports a card that takes no PIN now.
+// pinWaits reports whether a card is locked out after wrong PINs.
 func (e *Offers) pinWaits(v *shard.CodeView) bool {
 	return v.PINWait != 0 && v.PINWait > max(e.core.Clock.UnixMilli(), e.core.ShardOf(v.Slot).State.Now())
 }
 
-// tryPIN asks the shard. tried stays as it is if the card has got another PIN meanwhile.
+// tryPIN has the shard verify a PIN. tried is left unchanged if the PIN changed concurrently.
 func (e *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pin string, tried *triedPIN) error {
 	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: e.core.Secret.TypedPIN(AsSaid(pin), v.PIN.Salt)}
 	reply, err := e.ProposeChange(ctx, c, e.core.ShardOf(v.Slot), nil, func(index uint64) []byte {
 		return shard.AppendTryPIN(e.core.Command(c, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
 	})
 	switch {
-	case core.IsKey(err, wire.KeyOutcomeUnknown): // at most the try was counted, which counts once
+	case core.IsKey(err, wire.KeyOutcomeUnknown): // safe to retry, since the attempt counts once
 		return core.Fail(c, wire.KeyUnavailable, "The PIN could not be checked; try again")
 	case err != nil:
 		return err
@@ -93,8 +94,8 @@ func (e *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pi
 	return nil
 }
 
-// spareReserved lets a server redeem what its session has reserved of a card, and no more, without the PIN. It was given
-// then, and a shop should not have to keep it.
+// spareReserved lets a server redeem up to its session's reservation without the PIN, so that shops
+// need not store it.
 func (ev *Evaluation) spareReserved(p *part) {
 	v := &p.Look.View
 	if !ev.quote && core.AsShopper(ev.C) == nil && v.OwnReserved > 0 && max(p.use.GiftMax, p.use.Gift) <= v.OwnReservedBalance {
@@ -102,8 +103,8 @@ func (ev *Evaluation) spareReserved(p *part) {
 	}
 }
 
-// guess tells one guess from another. Each PIN makes it a new one, be there such a code or not: else the moment at which a
-// guesser is stopped would tell which cards exist.
+// guess identifies a guess by code and PIN, whether or not the code exists. Otherwise the rate
+// limit would reveal which cards do.
 func (e *Offers) guess(code *codeRef, pin string) uint64 {
 	if pin == "" {
 		return code.Query.Hash.Lo
@@ -111,7 +112,6 @@ func (e *Offers) guess(code *codeRef, pin string) uint64 {
 	return code.Query.Hash.Lo ^ e.core.Secret.TypedPIN(AsSaid(pin), 0).Hash
 }
 
-// pinDetails says what to do about a refusal for the PIN.
 func (ev *Evaluation) pinDetails(p *part, refusal coupon.Outcome) string {
 	switch v := &p.Look.View; {
 	case refusal == coupon.PINRequired:

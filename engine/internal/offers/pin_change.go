@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// compilePIN is what the shard keeps of the PIN that a new code comes with. One that is drawn is up to who makes the code.
+// compilePIN returns the stored form of a new code's PIN. The caller handles generated PINs.
 func (e *Offers) compilePIN(c *core.Call, w *wire.VoucherCreate) (coupon.PIN, error) {
 	switch {
 	case w.PIN != "":
@@ -31,7 +31,7 @@ func (e *Offers) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN, er
 	return e.core.Secret.NewPIN(text), nil
 }
 
-// compilePINUpdate reads what an update says of the PIN. by names the request, for a PIN that it draws.
+// compilePINUpdate compiles a PIN change. by seeds a generated PIN.
 func (e *Offers) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
 	switch {
 	case w.PIN.Set && !w.DrawPIN && v.PIN.IsZero() && e.ignoresPIN(c):
@@ -47,7 +47,7 @@ func (e *Offers) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.Vouch
 
 func changesPIN(q *shard.Update) bool { return !q.Set.PIN.IsZero() || q.DropsPIN }
 
-// MayWritePIN returns when all nodes can read a command with a PIN.
+// MayWritePIN verifies that every node supports PINs, if has is set.
 func (e *Offers) MayWritePIN(ctx context.Context, c *core.Call, has bool) error {
 	if !has {
 		return nil
@@ -58,7 +58,7 @@ func (e *Offers) MayWritePIN(ctx context.Context, c *core.Call, has bool) error 
 	return nil
 }
 
-// showDrawn puts into an answer the PIN that its request has drawn, unless the card has got another one since.
+// showDrawn adds the PIN that this request generated, unless it has changed since.
 func (e *Offers) showDrawn(c *core.Call, out *wire.Voucher, by coupon.Hash) {
 	var l shard.Look
 	r := e.ResolveText(ProjectOf(c, e.core.Catalog.View()), out.ID, nil)
@@ -68,7 +68,7 @@ func (e *Offers) showDrawn(c *core.Call, out *wire.Voucher, by coupon.Hash) {
 	}
 }
 
-// EndPINWait lets a card take its PIN again at once, and forgets the wrong ones.
+// EndPINWait lifts a card's PIN lockout and resets its failure count.
 func (e *Offers) EndPINWait(ctx context.Context, c core.Call, ref string) (*wire.Voucher, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func (e *Offers) EndPINWait(ctx context.Context, c core.Call, ref string) (*wire
 	return out, err
 }
 
-// notePIN writes down who has given a card another PIN, or taken it away.
+// notePIN audits setting or removing a PIN.
 func (e *Offers) notePIN(ctx context.Context, c *core.Call, id string, q *shard.Update) {
 	switch {
 	case c.Caller.Staff == 0: // as noteVoucher

@@ -9,18 +9,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Loyalty cards. To the shard they are gift cards whose currency is coupon.Points: so what is
-// spent of them, reserved and given back is as exact as money. Where they differ is here.
-// The request names how many points it spends, or a reward that has a price; the order costs
-// what it did. Where a reward says what a point is worth they pay: points_pay.go.
+// The shard treats a loyalty card as a gift card in the currency coupon.Points, so points are as
+// exact as money. A request names a number of points or a priced reward. The order amount is
+// unaffected unless the reward has an exchange rate.
 
-// pointsFit reports that the request names points where the code is a loyalty card, and
-// nowhere else: neither may a card be used for nothing, nor money be taken for points.
+// pointsFit reports whether the request names points exactly if the code is a loyalty card.
 func (p *redeemable) pointsFit() bool {
 	return p.Look.View.InPoints() == (p.points() > 0 || p.pays()) && (p.reward != nil || p.asked.Reward.ID == "")
 }
 
-// points are those that the request asks for: the price of a reward, or its own number.
+// points returns the reward's price, or else the requested points.
 func (p *redeemable) points() int64 {
 	if p.reward != nil && !p.pays() {
 		return p.reward.points
@@ -28,7 +26,7 @@ func (p *redeemable) points() int64 {
 	return p.asked.Reward.Points.Or(0)
 }
 
-// pointsDemand says what is wrong where they do not, and in which field.
+// pointsDemand explains why pointsFit is false.
 func (ev *Evaluation) pointsDemand(p *part) (field, details string) {
 	id := p.asked.Reward.ID
 	switch {
@@ -47,8 +45,7 @@ func (ev *Evaluation) pointsDemand(p *part) (field, details string) {
 	return "reward.id", "The reward is unavailable: it is not assigned to the card's program, its campaign has ended, or the card has no owner"
 }
 
-// payPoints asks the card for the points that the request names. To the arithmetic of
-// orders a loyalty card is a gift card that pays nothing.
+// payPoints spends the requested points. In the order's arithmetic this is a card payment of zero.
 func (ev *Evaluation) payPoints(p *part) coupon.Outcome {
 	if p.pays() {
 		return ev.payWithPoints(p)
@@ -58,7 +55,7 @@ func (ev *Evaluation) payPoints(p *part) coupon.Outcome {
 	return ev.stack.Gift(promo.Gift{HasCredits: true})
 }
 
-// pointsOf reads with how many points a card begins. field is the path of w.
+// pointsOf validates a card's initial points. field is the path of w.
 func pointsOf(c *core.Call, w *wire.LoyaltyCard, key, field string) (int64, error) {
 	if w == nil || !w.Points.Set {
 		return 0, core.Field(c, key, field+".points", "is required")
@@ -83,7 +80,7 @@ func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCrea
 	}
 	card, err := cardOf(c, l.Points, l.Balance, w.Redemption.RedeemedPoints, wire.KeyInvalidVoucher, "loyalty_card.points", "loyalty_card.balance")
 	if err != nil || !card.said && campaign != nil {
-		return err // or the campaign's
+		return err // if nil, the campaign's points apply
 	}
 	if _, err := pointsOf(c, &wire.LoyaltyCard{Points: wire.Opt[int64]{Value: card.first, Set: card.said}}, wire.KeyInvalidVoucher, "loyalty_card"); err != nil {
 		return err
@@ -92,7 +89,6 @@ func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCrea
 	return nil
 }
 
-// loyaltyCardOf shows a card of a campaign, or of none.
 func (e *Offers) loyaltyCardOf(v catalog.View, code *shard.CodeView) *wire.LoyaltyCard {
 	out := &wire.LoyaltyCard{Points: wire.Some(code.Issued), Balance: wire.Some(code.Balance), LockedBalance: wire.Some(code.ReservedBalance), Debt: code.Debt}
 	pending := int64(0)
@@ -107,7 +103,7 @@ func (e *Offers) loyaltyCardOf(v catalog.View, code *shard.CodeView) *wire.Loyal
 	return out
 }
 
-// credits renders what a record moved on its card: money or points.
+// credits renders the money or points that rec moved.
 func credits(rec *shard.Record) (*wire.GiftTaken, *wire.LoyaltyCard) {
 	if rec.Currency == coupon.Points.Numeric() {
 		return nil, &wire.LoyaltyCard{Points: wire.Some(rec.Gift)}
@@ -115,8 +111,7 @@ func credits(rec *shard.Record) (*wire.GiftTaken, *wire.LoyaltyCard) {
 	return &wire.GiftTaken{Amount: rec.Gift}, nil
 }
 
-// pointEntries are the types of entries in the ledger of a loyalty card, by those of a
-// gift card.
+// pointEntries maps gift card ledger types to those of loyalty cards.
 var pointEntries = map[string]string{
 	wire.CreditsAddition: wire.PointsAddition, wire.CreditsRemoval: wire.PointsRemoval,
 	wire.CreditsRedemption: wire.PointsRedemption, wire.CreditsRefund: wire.PointsRefund, wire.PointsExpired: wire.PointsExpired,

@@ -11,13 +11,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// When points end. A program or an earning rule says it in days, and points end with a day, by the
-// clocks of the program. The shard is told the instant.
+// Points expire at the end of a day in the program's time zone. The shard receives the resulting
+// instant.
 
-// periodMonthsMax is far above every promise that a shop makes.
 const periodMonthsMax = 1200
 
-// compilePointsEnd checks rules and brings them into the catalog's form; nil for none.
+// compilePointsEnd validates and encodes expiration rules; nil means none.
 func compilePointsEnd(c *core.Call, w *wire.PointsExpiration, key, field string) (json.RawMessage, error) {
 	if !w.IsSet() {
 		return nil, nil
@@ -29,7 +28,7 @@ func compilePointsEnd(c *core.Call, w *wire.PointsExpiration, key, field string)
 	return text, OrNil(c, err)
 }
 
-// CheckPointsEnd says what is wrong with rules, and where.
+// CheckPointsEnd returns the invalid field of expiration rules and the reason, or empty strings.
 func CheckPointsEnd(w *wire.PointsExpiration) (field, why string) {
 	within := func(n wire.Opt[int64], most int64) bool { return n.Set && !n.Null && n.Value >= 1 && n.Value <= most }
 	switch {
@@ -64,14 +63,14 @@ func daysIn(year int, month time.Month) int {
 	return time.Date(year, month+1, 0, 0, 0, 0, 0, time.UTC).Day()
 }
 
-// pointsEndAt is the instant at which points end that come at another one: the beginning of the day
-// after their last one.
+// pointsEndAt returns the expiration of points earned at a time: midnight after their last valid
+// day.
 func pointsEndAt(w *wire.PointsExpiration, zone *time.Location, at int64) int64 {
 	year, month, day := time.UnixMilli(at).In(zone).Date()
 	if w.PeriodType == wire.PointsOnFixedDay {
 		fixed, last := time.Month(w.FixedMonth.Value), int(w.FixedDay.Value)
 		if month > fixed || month == fixed && day >= min(last, daysIn(year, fixed)) {
-			year++ // what comes on the day itself lasts a year
+			year++ // points earned on that day last a year
 		}
 		return time.Date(year, fixed, min(last, daysIn(year, fixed))+1, 0, 0, 0, 0, zone).UnixMilli()
 	}
@@ -97,8 +96,7 @@ func pointsEndAt(w *wire.PointsExpiration, zone *time.Location, at int64) int64 
 	return time.Date(year, month, min(day, daysIn(year, month))+1, 0, 0, 0, 0, zone).UnixMilli()
 }
 
-// EndOfEarned is when points end that somebody gets in a program at an instant, by an earning rule
-// or without one (nil); 0: never.
+// EndOfEarned returns the expiration of points earned at a time, or 0 for never. r may be nil.
 func (e *Offers) EndOfEarned(program *catalog.Campaign, r *EarningContent, at int64) int64 {
 	if program == nil {
 		return 0
@@ -113,7 +111,7 @@ func (e *Offers) EndOfEarned(program *catalog.Campaign, r *EarningContent, at in
 	return pointsEndAt(w, e.ZoneOf(e.core.Catalog.View().Project(program.Project), program), at)
 }
 
-// endOfAdded is when points end that are put on a card by hand; 0: never.
+// endOfAdded returns the expiration of manually added points, or 0 for never.
 func (e *Offers) endOfAdded(c *core.Call, card *shard.Look, req *wire.PointsChange) (int64, error) {
 	v, now := e.core.Catalog.View(), e.core.Clock.UnixMilli()
 	program := v.Campaign(card.View.Campaign)
@@ -136,13 +134,13 @@ func (e *Offers) endOfAdded(c *core.Call, card *shard.Look, req *wire.PointsChan
 	return e.EndOfEarned(program, nil, now), nil
 }
 
-// EndOf is when the points of a ledger's entry end; 0: never.
+// EndOf returns the expiration of a ledger entry's points, or 0 for never.
 func EndOf(rec *shard.Record) (until int64) {
 	shard.EachLot(rec, func(end, _ int64) { until = end })
 	return until
 }
 
-// ZoneOfCode is the time zone in which the days of a code are counted.
+// ZoneOfCode returns the time zone of a code's dates.
 func (e *Offers) ZoneOfCode(v catalog.View, code *shard.CodeView) *time.Location {
 	campaign := v.Campaign(code.Campaign)
 	if campaign == nil {
@@ -151,7 +149,7 @@ func (e *Offers) ZoneOfCode(v catalog.View, code *shard.CodeView) *time.Location
 	return e.ZoneOf(v.Project(code.Project), campaign)
 }
 
-// lastDay is the day that ends at an instant, or in which that lies.
+// lastDay returns the last date before an exclusive end.
 func lastDay(until int64, zone *time.Location) string {
 	return time.UnixMilli(until - 1).In(zone).Format(time.DateOnly)
 }

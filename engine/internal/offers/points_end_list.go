@@ -17,7 +17,7 @@ func PointsBucketShape() *Shape {
 	return ShapeOf[wire.PointsBucket]("bucket of points", wire.ListData).Named(map[string]string{"points": "bucket.total_points"})
 }
 
-// PointsExpiration lists when the points of a card end, what ends first first.
+// PointsExpiration lists a card's points by expiration, earliest first.
 func (e *Offers) PointsExpiration(ctx context.Context, c core.Call, program, ref string, p Page) (*wire.List[wire.PointsBucket], error) {
 	l, err := e.FindMember(ctx, &c, program, ref)
 	if err != nil {
@@ -29,7 +29,7 @@ func (e *Offers) PointsExpiration(ctx context.Context, c core.Call, program, ref
 		return nil, err
 	}
 	if p.Order == "" {
-		p.Order = "created_at" // the stored order, which is that of the ends
+		p.Order = "created_at" // the stored order, which is by expiration
 	}
 	return SelectPage(e, &c, p, &Listing[wire.PointsBucket]{Shape: PointsBucketShape(), Cursor: CursorPoints, Wanted: w,
 		Encode: func(dst []byte, o *wire.PointsBucket) ([]byte, error) { return wire.AppendObject(dst, o) },
@@ -44,7 +44,6 @@ func (e *Offers) PointsExpiration(ctx context.Context, c core.Call, program, ref
 		}})
 }
 
-// bucketOf shows points of a card that end at a time.
 func (e *Offers) bucketOf(v catalog.View, card *shard.CodeView, until, points int64) wire.PointsBucket {
 	out := wire.PointsBucket{VoucherID: e.VoucherID(card.Slot, card.Ordinal), Bucket: wire.BucketPoints{Total: points}, Status: wire.BucketActive,
 		ExpiresAt: lastDay(until, e.ZoneOfCode(v, card)), EndsAt: wire.Time(until), Object: "loyalty_points_bucket"}
@@ -55,7 +54,7 @@ func (e *Offers) bucketOf(v catalog.View, card *shard.CodeView, until, points in
 	return out
 }
 
-// EachBucket goes through the cards of a page, with what has ended of each and what will.
+// EachBucket visits the expired and active point buckets of a page of cards.
 func (e *Offers) EachBucket(ctx context.Context, c core.Call, p Page, campaign string, see func([]byte) error) (next string, err error) {
 	v := e.core.Catalog.View()
 	w, err := e.ReadFilters(&c, ProjectOf(&c, v), PointsBucketShape(), p.Filters)
@@ -103,7 +102,7 @@ func (e *Offers) EachBucket(ctx context.Context, c core.Call, p Page, campaign s
 	return l.NextCursor, nil
 }
 
-// endedBuckets lists what has ended of a card, as its ledger says.
+// endedBuckets reads a card's expired points from its ledger.
 func (e *Offers) endedBuckets(c *core.Call, v catalog.View, card *shard.CodeView) (out []wire.PointsBucket, err error) {
 	q := views.ListQuery{Kind: views.Transactions, Project: card.Project, Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}, Limit: ExportPage}
 	for more := card.Found; more; {

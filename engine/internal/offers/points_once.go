@@ -7,11 +7,11 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Where a discount code is redeemed once for an order whatever the key (key_order.go), points are spent once for the same
-// thing: a checkout whose payment fails sends its request again. The shard does not decide that, since a card may buy
-// several rewards with one order. It is read as what a gift card has paid, and the command rests on it alike (paid.go).
+// In projects that redeem a code once per order, points are spent once per order and reward, so a
+// repeated checkout does not spend them twice. The shard cannot decide this, because one order may
+// buy several rewards. It is checked like an earlier gift card payment.
 
-// spendsOnce reports a request with a key of its own for points that its order may have spent already.
+// spendsOnce reports whether a keyed request spends points under that rule.
 func (ld *loader) spendsOnce() bool {
 	if ld.id.Flags&shard.FlagOnce == 0 || ld.req.Past || ld.quote {
 		return false
@@ -24,7 +24,7 @@ func (ld *loader) spendsOnce() bool {
 	return false
 }
 
-// findSpent takes the redemption that stands, and by which the order has spent the points of the request, as its receipt.
+// findSpent uses the order's active redemption of the same reward as the receipt.
 func (ld *loader) findSpent(ctx context.Context) error {
 	if ld.receipt != nil || !ld.spendsOnce() {
 		return nil
@@ -44,7 +44,7 @@ func (ld *loader) findSpent(ctx context.Context) error {
 	}))
 }
 
-// buysTheSame compares by the reward, whose price may be another by now, and without one by the points.
+// buysTheSame compares rewards, whose price may have changed, or else points.
 func (ld *loader) buysTheSame(p *redeemable, red *shard.Record) bool {
 	asked := &p.asked.Reward
 	if !shard.HasField(red.Details, shard.TagReward) {

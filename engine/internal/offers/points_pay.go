@@ -10,15 +10,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Points that pay. With a reward of the type COIN a loyalty card buys a discount of the goods: its one record has the
-// points that the card gave and the money that the order got off (shard.Record.PaysWithPoints). A part of the money is
-// no whole number of points, so such a redemption goes back whole or not at all.
+// A COIN reward converts points to a discount, and one record stores both amounts
+// (shard.Record.PaysWithPoints). A partial refund would not be a whole number of points, so only
+// full rollbacks are allowed.
 
-// pays reports a card whose points are to pay.
+// pays reports whether the reward has an exchange rate.
 func (p *redeemable) pays() bool { return p.reward != nil && p.reward.coin != nil }
 
-// payWithPoints takes off the order what the points are worth: those that the request names, or all that are free. The
-// card gives no more of them than the order needs, and the last one also for a fraction of its worth.
+// payWithPoints deducts the value of the requested points, or of all available ones. It spends only
+// as many as the order needs, rounded up.
 func (ev *Evaluation) payWithPoints(p *part) coupon.Outcome {
 	v, coin := &p.Look.View, p.reward.coin
 	switch {
@@ -30,7 +30,7 @@ func (ev *Evaluation) payWithPoints(p *part) coupon.Outcome {
 	money, points := rateOf(coin, ev.cart.home)
 	offered := p.points()
 	if offered == 0 {
-		offered = max(v.Balance-v.ReservedBalance, 1) // a card without any is refused for that
+		offered = max(v.Balance-v.ReservedBalance, 1) // so that an empty card is declined
 	}
 	worth, _ := mulDiv(offered, money, points)
 	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
@@ -38,7 +38,8 @@ func (ev *Evaluation) payWithPoints(p *part) coupon.Outcome {
 		return refusal
 	}
 	step := ev.lastStep()
-	if p.use.GiftAsked = offered; worth == 0 || step.Taken() == 0 { // whatever the project says of codes: points are not spent for nothing
+	// points are never spent for nothing, whatever the stacking rules
+	if p.use.GiftAsked = offered; worth == 0 || step.Taken() == 0 {
 		return coupon.NoEffect
 	}
 	needed, fraction := mulDiv(step.Taken(), points, money)
@@ -51,7 +52,8 @@ func (ev *Evaluation) payWithPoints(p *part) coupon.Outcome {
 	return coupon.OK
 }
 
-// rateOf is so many minor units for so many points. The ratio of a coin is in hundredths of a whole unit.
+// rateOf returns the exchange rate as minor units per points. ExchangeRatio is in hundredths of a
+// major unit.
 func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int64) {
 	money, points = int64(coin.ExchangeRatio.Value), coin.PointsRatio.Value*100
 	for range currency.Exponent() {
@@ -60,14 +62,13 @@ func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int6
 	return money, points
 }
 
-// WorthOfPoints is what some points take off an order at most.
+// WorthOfPoints returns the maximum discount that a number of points buys.
 func WorthOfPoints(coin *wire.RewardCoin, currency coupon.Currency, has int64) int64 {
 	money, points := rateOf(coin, currency)
 	worth, _ := mulDiv(has, money, points)
 	return worth
 }
 
-// errPaidWithPoints refuses to give back a part of an order on which points have paid.
 func errPaidWithPoints(c *core.Call) error {
 	return core.Fail(c, wire.KeyNotSupported, "This order was paid with points, which cannot be partially refunded. "+
 		"Roll back the redemption, then redeem again for the items the customer keeps")
@@ -77,8 +78,8 @@ func (s *storedOrder) isPaidWithPoints() bool {
 	return slices.ContainsFunc(s.children, func(red shard.Record) bool { return red.PaysWithPoints() })
 }
 
-// isInOrderCurrency reports a redemption of an earlier request whose amounts are in the currency of this one. Points
-// pay in that of the project.
+// isInOrderCurrency reports whether red's amounts are in the request's currency. Points pay in the
+// project's.
 func (in *input) isInOrderCurrency(red *shard.Record) bool {
 	if red.PaysWithPoints() {
 		return homeCurrency(in.project).Numeric() == in.orderCurrency()

@@ -11,17 +11,17 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
-// A customer who was merged of several may have several cards of one program. Their points count together: a card that
-// lacks some takes them from the others, just before they are needed. A merge itself moves none. So each card goes on
-// working, and refunds and pending points come to the card that they belong to.
+// A merged customer may own several cards of one program, whose points are pooled. A card draws on
+// the others just before it needs them. The merge itself moves nothing, so each card keeps working
+// and receives its own refunds and pending points.
 
-// lentPoints are the other cards whose points a code of a request counts on.
+// lentPoints lists the cards that a code draws points from.
 type lentPoints struct {
 	from []shard.CodePlace
-	free int64 // what the card has to have, as shard.Transfer says it
+	free int64 // required available balance; see shard.Transfer
 }
 
-// lendPoints has the loyalty cards of the request evaluated with the points that they can get. None move yet.
+// lendPoints adds pooled points to the loaded balances without moving them.
 func (ld *loader) lendPoints(ctx context.Context) error {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
@@ -54,8 +54,8 @@ func (ld *loader) lendPoints(ctx context.Context) error {
 	return nil
 }
 
-// bringPoints moves what the codes that are going to be used have counted on. If somebody spends it meanwhile, the shard
-// refuses the redemption.
+// bringPoints moves the points that the chosen codes need. If they are spent concurrently, the
+// shard declines the redemption.
 func (co *checkout) bringPoints(ctx context.Context) error {
 	for _, p := range co.ev.chosen {
 		if p.lent != nil {
@@ -67,13 +67,14 @@ func (co *checkout) bringPoints(ctx context.Context) error {
 	return nil
 }
 
-// PointsTogether is how many points can be spent with a card.
+// PointsTogether returns the points available through a card.
 func (e *Offers) PointsTogether(ctx context.Context, c *core.Call, card *shard.CodeView) (int64, error) {
 	_, spare, err := e.otherCards(ctx, c, card, nil)
 	return card.Balance - card.ReservedBalance + spare, err
 }
 
-// GatherPoints brings points to a card from the others of its holder, until it has as many free, or they have none.
+// GatherPoints transfers points from the owner's other cards until card has free available or they
+// are empty.
 func (e *Offers) GatherPoints(ctx context.Context, c *core.Call, card *shard.CodeView, free int64) error {
 	from, spare, err := e.otherCards(ctx, c, card, nil)
 	if err != nil || spare == 0 {
@@ -85,8 +86,8 @@ func (e *Offers) GatherPoints(ctx context.Context, c *core.Call, card *shard.Cod
 	return e.transfer(ctx, c, card, &lentPoints{from, free})
 }
 
-// otherCards finds the cards of a merged customer in the program of one of them, and how many points they can give.
-// Cards that a request has named spend their points themselves.
+// otherCards returns the owner's other cards in the program and their spare points, excluding cards
+// in the request.
 func (e *Offers) otherCards(ctx context.Context, c *core.Call, card *shard.CodeView, named []redeemable) (from []shard.CodePlace, spare int64, err error) {
 	if card.Campaign == 0 || card.Holder == (coupon.ID{}) || card.Holder == nobody {
 		return nil, 0, nil
@@ -118,7 +119,7 @@ func (e *Offers) otherCards(ctx context.Context, c *core.Call, card *shard.CodeV
 	return from, spare, nil
 }
 
-// canTransfer is false while a cluster has older nodes. Until then each card has its own points.
+// canTransfer is false, and points are not pooled, while the cluster has older nodes.
 func (e *Offers) canTransfer(ctx context.Context, c *core.Call) (bool, error) {
 	switch err := e.core.VersionFor(ctx, shard.TransferVersion); {
 	case errors.Is(err, core.ErrOlderNodes):
@@ -139,7 +140,7 @@ func (e *Offers) transfer(ctx context.Context, c *core.Call, card *shard.CodeVie
 		switch {
 		case err != nil:
 			return err
-		case reply.Outcome == coupon.NotFound, reply.Outcome == coupon.NotTheHolder: // a card has gone since the look
+		case reply.Outcome == coupon.NotFound, reply.Outcome == coupon.NotTheHolder: // a card changed concurrently
 		case reply.Outcome != coupon.OK:
 			return core.Refused(c, reply.Outcome, "")
 		}

@@ -12,15 +12,14 @@ import (
 )
 
 const (
-	// preflightSamples is of how many of the newest redemptions the carts are taken.
+	// preflightSamples is the number of recent redemptions sampled for carts.
 	preflightSamples = 100
-	// preflightMeetings is how many other offers are shown for a cart, the best ones.
+	// preflightMeetings bounds the other offers shown per cart.
 	preflightMeetings = 5
 )
 
-// Preflight says what would come of a campaign before it starts, or of a change before it is made:
-// what it can cost, how easily its codes are guessed, and which offers apply beside it. It changes
-// nothing. The carts are decided on by the functions of a redemption, at the campaign's start.
+// Preflight previews a campaign or a change to it: its maximum cost, how guessable its codes are,
+// and which offers overlap. Sample carts are evaluated at the campaign's start. It writes nothing.
 func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
 	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
@@ -75,14 +74,14 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 			return nil, err
 		}
 		if cart == nil {
-			break // the campaign takes nothing off orders
+			break // the campaign has no discount
 		}
 		out.Carts = append(out.Carts, *cart)
 	}
 	return out, nil
 }
 
-// guessesOf says how many texts somebody has to try to find one of so many codes.
+// guessesOf estimates the guesses needed to find one code.
 func (e *Offers) guessesOf(p *catalog.Project, campaign *catalog.Campaign, codes int64, out *wire.PreflightCodes) {
 	pattern := patternOf(p, campaign)
 	if pattern == nil {
@@ -96,8 +95,8 @@ func (e *Offers) guessesOf(p *catalog.Project, campaign *catalog.Campaign, codes
 	out.Warning = GuessWarning(pattern, codes)
 }
 
-// sampleOrders takes orders of different worth from those that were redeemed on lately, the
-// smallest first. Where none has lines, the carts are made of products. A project without both gets some of round amounts.
+// sampleOrders returns recent orders of varied amounts, smallest first. If none has lines, it
+// builds carts from products. The last resort is round amounts.
 func (e *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Project) ([]wire.Order, error) {
 	list, err := e.Redemptions(ctx, c, RedemptionQuery{Page: Page{Limit: preflightSamples}})
 	if err != nil {
@@ -138,7 +137,7 @@ func (e *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Proje
 	return found, nil
 }
 
-// minorOf is how many minor units a round amount has: 100 also where the currency has none.
+// minorOf returns the minor units per major unit, or 100 for a currency without any.
 func minorOf(p *catalog.Project) int64 {
 	unit := int64(1)
 	if cur, err := coupon.ParseCurrency(p.Currency); err == nil && cur.Exponent() > 0 {
@@ -150,8 +149,8 @@ func minorOf(p *catalog.Project) int64 {
 	return 100
 }
 
-// tryCart tries the campaign on an order for somebody of whom nothing is known but first, and finds
-// the offers that apply beside it. Nil: the campaign takes nothing off any order.
+// tryCart evaluates the campaign on an order for an unknown customer and finds overlapping offers.
+// It returns nil if the campaign has no discount.
 func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
 	req := &wire.RedeemRequest{Order: order}
 	if now := e.core.Clock.UnixMilli(); campaign.Start > now {
@@ -187,7 +186,7 @@ func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Ca
 	return out, q.findMeetings(ctx, &own[best], out)
 }
 
-// findMeetings finds what else applies to the order, and whether both do.
+// findMeetings finds other applicable offers and whether they stack with own.
 func (q Qualifier) findMeetings(ctx context.Context, own *Offer, out *wire.PreflightCart) error {
 	type found struct {
 		of   *Offer

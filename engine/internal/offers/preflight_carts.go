@@ -8,10 +8,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// preflightProducts is of how many products sample carts are made.
+// preflightProducts bounds the products used for sample carts.
 const preflightProducts = 100
 
-// pricedProducts are lines of one unit of the first products that have a price and that is accepts, the cheapest first.
+// pricedProducts returns one-unit lines for the first matching products with a price, cheapest
+// first.
 func (e *Offers) pricedProducts(p *catalog.Project, is func(*goods) bool) (lines []wire.OrderItem) {
 	v := e.core.Catalog.View()
 	if !e.hasProducts(v, p.Ordinal) {
@@ -38,7 +39,7 @@ func (e *Offers) pricedProducts(p *catalog.Project, is func(*goods) bool) (lines
 	return lines
 }
 
-// productCarts are carts of one product, of two, and so on, from all over the range of prices.
+// productCarts returns carts of increasing size across the price range.
 func (e *Offers) productCarts(p *catalog.Project) (carts []wire.Order) {
 	lines := e.pricedProducts(p, func(*goods) bool { return true })
 	for n := 1; n <= min(len(lines), wire.PreflightOrdersMax); n++ {
@@ -51,8 +52,8 @@ func (e *Offers) productCarts(p *catalog.Project) (carts []wire.Order) {
 	return carts
 }
 
-// withGoods adds to a sample the products that a campaign misses in it: else an offer for shoes is tried on no shoes. The
-// n-th sample gets the n-th of them. False: nothing was added.
+// withGoods adds the products that a campaign requires to the n-th sample, and reports whether it
+// did.
 func (e *Offers) withGoods(p *catalog.Project, o *wire.Order, lacks *wire.Lacks, n int) (added bool) {
 	if lacks == nil || !lacks.NotYet {
 		return false
@@ -90,7 +91,6 @@ func (e *Offers) isOneOf(p *catalog.Project, g *goods, named []wire.NamedGoods) 
 	})
 }
 
-// linesOf says what is in a cart that was tried.
 func (ev *Evaluation) linesOf() (lines []wire.PreflightLine) {
 	for i := range ev.order.Items {
 		it := &ev.order.Items[i]

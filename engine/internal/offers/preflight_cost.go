@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// bound is a number that may have no bound.
+// bound is an upper bound, unlimited if not set.
 type bound struct {
 	most int64
 	set  bool
@@ -29,7 +29,8 @@ func (b bound) opt() wire.Opt[int64] {
 	return wire.Some(b.most)
 }
 
-// costOf is the most that a campaign can cost with so many codes. Those that it has count with their own terms.
+// costOf returns a campaign's maximum cost with a number of codes. Existing codes count with their
+// own terms.
 func (e *Offers) costOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign, codes int64) wire.PreflightCost {
 	w := e.worthOf(v, p, campaign, codes, nil)
 	if campaign.Voucher.Type != wire.VoucherGift && (IsPromotion(campaign) || campaign.Type == wire.CampaignAutoUpdate) {
@@ -38,7 +39,7 @@ func (e *Offers) costOf(v catalog.View, p *catalog.Project, campaign *catalog.Ca
 	return e.withinLimits(p, campaign, w)
 }
 
-// withinLimits is what codes can cost before a limit of their campaign stops them.
+// withinLimits caps w by the campaign's limits.
 func (e *Offers) withinLimits(p *catalog.Project, campaign *catalog.Campaign, w *worth) wire.PreflightCost {
 	out := wire.PreflightCost{Currency: p.Currency}
 	for _, g := range e.core.Shards {
@@ -78,7 +79,7 @@ func (e *Offers) withinLimits(p *catalog.Project, campaign *catalog.Campaign, w 
 	return out
 }
 
-// eachOf is the most that one use takes off an order, or what is on a card.
+// eachOf returns the maximum discount per use, or a card's initial balance.
 func (e *Offers) eachOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign) (each bound) {
 	home, err := coupon.ParseCurrency(p.Currency)
 	if err != nil {
@@ -104,7 +105,7 @@ func (e *Offers) eachOf(v catalog.View, p *catalog.Project, campaign *catalog.Ca
 	return mostOff(campaign.Voucher.Discount, p)
 }
 
-// mostOff is the most that a stored discount takes off one order.
+// mostOff returns the maximum of an encoded discount on one order.
 func mostOff(discount []byte, p *catalog.Project) (each bound) {
 	home, unknown := coupon.ParseCurrency(p.Currency)
 	if d, _, err := promo.DecodeDiscount(discount); err == nil && unknown == nil && len(discount) > 0 {
@@ -113,11 +114,10 @@ func mostOff(discount []byte, p *catalog.Project) (each bound) {
 	return each
 }
 
-// periodsMax is how many periods are counted: days of ten years.
+// periodsMax is ten years of days.
 const periodsMax = 3660
 
-// periodsOf is in how many periods a campaign runs, of which each has a limit of its own. False
-// for a campaign without an end.
+// periodsOf counts the limit periods in a campaign's run. It returns false if they are unbounded.
 func (e *Offers) periodsOf(period string, campaign *catalog.Campaign, zone *time.Location) (n int64, ok bool) {
 	if period == "" {
 		return 1, true
@@ -135,7 +135,7 @@ func (e *Offers) periodsOf(period string, campaign *catalog.Campaign, zone *time
 	return max(n, 1), true
 }
 
-// times64 multiplies, up to the largest amount that an answer has.
+// times64 returns a*b, capped at coupon.IntMax.
 func times64(a, b int64) int64 {
 	if hi, lo := bits.Mul64(uint64(max(a, 0)), uint64(max(b, 0))); hi == 0 && lo < coupon.IntMax {
 		return int64(lo)

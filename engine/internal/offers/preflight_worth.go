@@ -9,23 +9,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A code may have more uses, another discount or more money than its campaign says. One such code can be worth more than all others.
+// A code can override its campaign's limit, discount or balance, and be worth more than all others
+// together.
 
-// manyUsesNamedMax is how many codes of many uses an answer names: a few lines of a request.
+// manyUsesNamedMax bounds the multi-use codes listed in a response.
 const manyUsesNamedMax = 5
 
-// worth is what some codes can give, whatever limits their campaign has.
+// worth is the maximum value of a set of codes, ignoring campaign limits.
 type worth struct {
 	uses, all bound
-	each      bound // the most that one of the uses gives
-	// ofManyUses counts the codes that work more than once. named are some that have their own number.
+	each      bound // per use
+	// ofManyUses counts multi-use codes. named lists some that have their own limit.
 	ofManyUses int64
 	named      []wire.CodeOfManyUses
-	// once is the worth of the others.
+	// once is the value of the other codes.
 	once *worth
 }
 
-// add counts uses of which each gives up to an amount.
 func (w *worth) add(uses, each bound) {
 	if uses.set && uses.most == 0 {
 		return
@@ -50,12 +50,13 @@ func (w *worth) addCodes(codes, quantity int64, each bound) {
 
 func worksOften(quantity int64) bool { return quantity > 1 || quantity == catalog.Unlimited }
 
-// worthOf is the worth of so many codes of a campaign. With freeIn they are the free ones that were issued then.
+// worthOf returns the value of a number of a campaign's codes. freeIn restricts them to unassigned
+// codes issued in those spans.
 func (e *Offers) worthOf(v catalog.View, p *catalog.Project, m *catalog.Campaign, codes int64, freeIn *shard.Spans) *worth {
 	usual, quantity, isCard := e.eachOf(v, p, m), m.Voucher.Quantity, m.Voucher.Type == wire.VoucherGift
 	w := &worth{uses: bound{set: true}, all: bound{set: true}, each: usual}
 	w.once = &worth{uses: w.uses, all: w.all, each: usual}
-	if isCard { // however often it pays, it gives what is on it
+	if isCard { // a card is worth its balance, however often it is used
 		quantity = 1
 	}
 	e.eachSpecial(m, freeIn, func(code *shard.CodeView) {
@@ -76,13 +77,13 @@ func (e *Offers) worthOf(v catalog.View, p *catalog.Project, m *catalog.Campaign
 		codes--
 	})
 	w.addCodes(max(0, codes), quantity, usual)
-	if freeIn == nil && quantity == catalog.Unlimited { // also before it has its first code
+	if freeIn == nil && quantity == catalog.Unlimited { // even without any codes yet
 		w.add(bound{}, usual)
 	}
 	return w
 }
 
-// eachSpecial visits the codes of a campaign that have something of their own.
+// eachSpecial visits the codes that override their campaign's terms.
 func (e *Offers) eachSpecial(m *catalog.Campaign, freeIn *shard.Spans, visit func(*shard.CodeView)) {
 	var found []shard.CodePlace
 	var l shard.Look

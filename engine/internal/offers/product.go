@@ -18,14 +18,13 @@ var (
 	SkuKind     = core.DocumentKind{Kind: catalog.DocumentSKU, Name: "sku", Op: core.OpSKU, Invalid: wire.KeyInvalidPayload}
 )
 
-// goodsContent is what the catalog keeps of a product or a SKU. The shop's name of it is the
-// document's key.
+// goodsContent is a stored product or SKU. Its source ID is the document key.
 type goodsContent struct {
 	Name       string                `json:"name,omitempty"`
 	SKU        string                `json:"sku,omitempty"`
 	Price      *int64                `json:"price,omitempty"`
 	Currency   string                `json:"currency,omitempty"`
-	Attributes json.RawMessage       `json:"attributes,omitempty"` // names of a product's, values of a SKU's
+	Attributes json.RawMessage       `json:"attributes,omitempty"` // names for a product, values for a SKU
 	ImageURL   string                `json:"image_url,omitempty"`
 	Metadata   wire.Raw              `json:"metadata,omitempty"`
 	GiftCard   *wire.ProductGiftCard `json:"gift_card,omitempty"`
@@ -38,8 +37,7 @@ func (g *goodsContent) price() []byte {
 	return strconv.AppendInt(nil, *g.Price, 10)
 }
 
-// price is what one unit costs: the SKU's own price, else the product's. One in another
-// currency than the order's is none.
+// price returns the SKU's unit price, or else the product's. It returns false for another currency.
 func (g *goods) price(p *catalog.Project, currency string) (int64, bool) {
 	if g.Sku != nil && g.own.Price != nil {
 		return *g.own.Price, cmp.Or(g.own.Currency, p.Currency) == currency
@@ -50,7 +48,7 @@ func (g *goods) price(p *catalog.Project, currency string) (int64, bool) {
 	return 0, false
 }
 
-// metadata are the SKU's over the product's.
+// metadata overlays the SKU's metadata on the product's.
 func (g *goods) metadata() wire.Raw {
 	switch {
 	case g.Product == nil && g.Sku == nil:
@@ -63,7 +61,7 @@ func (g *goods) metadata() wire.Raw {
 	return g.of.Metadata.Fill(g.own.Metadata)
 }
 
-// EditedText is a field after a change.
+// EditedText applies an optional update to a string.
 func EditedText(now string, said *wire.Opt[string]) string {
 	if said.Set {
 		return said.Value
@@ -88,8 +86,7 @@ func EditedMetadata(now wire.Raw, said *wire.Opt[wire.Raw]) wire.Raw {
 	return now.Patch(said.Value)
 }
 
-// PutProduct changes the product that ref names. Without one it changes the product that has
-// the id or the source id of the request, or creates it.
+// PutProduct updates the product named by ref. Without ref it upserts by ID or source ID.
 func (e *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
 	card, err := e.cardOfProduct(ctx, &c, &req.GiftCard)
 	if err != nil {
@@ -130,7 +127,7 @@ func (e *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *w
 	return e.renderProduct(e.core.Catalog.View(), d, true), nil
 }
 
-// PricedHere refuses the price of a product in another currency than home, the project's. Nothing is converted.
+// PricedHere rejects a product price that is not in the project's currency, home.
 func PricedHere(c *core.Call, currency, home string) error {
 	if currency == "" || wire.CurrencyOf(currency) == home {
 		return nil
@@ -179,7 +176,7 @@ func (e *Offers) checkGoods(c *core.Call, object string, before wire.Raw, g *goo
 	return e.checkChanged(c, object, before, g.Metadata)
 }
 
-// ReadContent reads the content of a document; that of a new one is empty.
+// ReadContent decodes a document body, which is empty for a new one.
 func ReadContent(body []byte, into any) error {
 	if len(body) == 0 {
 		return nil
@@ -187,7 +184,7 @@ func ReadContent(body []byte, into any) error {
 	return json.Unmarshal(body, into)
 }
 
-// Product reads a product by its id or source id.
+// Product returns a product by ID or source ID.
 func (e *Offers) Product(ctx context.Context, c core.Call, ref string) (*wire.Product, error) {
 	d, err := e.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
 	if core.IsKey(err, wire.KeyNotFound) && (ref == promo.ShippingUnit || ref == promo.ShippingSource) {
@@ -212,7 +209,7 @@ func (e *Offers) DeleteProduct(ctx context.Context, c core.Call, ref string) err
 	return e.core.DeleteDocument(ctx, &c, productKind, ref)
 }
 
-// SKU reads a SKU by its id or source id.
+// SKU returns a SKU by ID or source ID.
 func (e *Offers) SKU(ctx context.Context, c core.Call, ref string) (*wire.SKU, error) {
 	d, err := e.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleViewer)
 	if err != nil {
@@ -247,10 +244,9 @@ func (e *Offers) DeleteSKU(ctx context.Context, c core.Call, product, ref string
 	return e.core.DeleteDocument(ctx, &c, SkuKind, d.ID)
 }
 
-// renderProduct shows a product, with its SKUs where they are asked for.
 func (e *Offers) renderProduct(v catalog.View, d *catalog.Document, skus bool) *wire.Product {
 	g, ok := e.goods.Of(d)
-	if !ok { // a later version wrote it: what can be read is shown
+	if !ok { // written by a newer version
 		g = new(goodsContent)
 	}
 	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), Attributes: []string{},
@@ -272,7 +268,7 @@ func (e *Offers) renderProduct(v catalog.View, d *catalog.Document, skus bool) *
 	return out
 }
 
-// skusShown is how many SKUs a product shows; the list of its SKUs has them all.
+// skusShown bounds the SKUs embedded in a product.
 const skusShown = 500
 
 func (e *Offers) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
@@ -283,7 +279,8 @@ func (e *Offers) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
 		Attributes: MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: MetadataOr(g.Metadata),
 		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU}
-	if DefaultsOf(v.Project(d.Project)).TheirShapes { // releases have always sent it
+	// Scrip's released format always has updated_at
+	if DefaultsOf(v.Project(d.Project)).TheirShapes {
 		out.UpdatedAt = ChangedAt(d)
 	}
 	if parent := v.Document(d.Parent); parent != nil {
@@ -299,7 +296,7 @@ func optPrice(g *goodsContent) wire.Opt[int64] {
 	return wire.Some(*g.Price)
 }
 
-// ChangedAt is when a document was changed, zero for never.
+// ChangedAt returns a document's update time, or zero if it was never updated.
 func ChangedAt(d *catalog.Document) wire.Time {
 	if d.Updated == d.Created {
 		return 0

@@ -8,13 +8,13 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// ProductNames finds the products of a project by what people call them.
+// ProductNames indexes a project's products by name.
 type ProductNames struct {
-	ids    map[string]bool     // of products and SKUs, ours and the shop's
-	byName map[string][]string // the shop's ids of products
+	ids    map[string]bool     // IDs and source IDs of products and SKUs
+	byName map[string][]string // product source IDs
 }
 
-// ProductNames reads all products of a project.
+// ProductNames builds the name index of a project.
 func (e *Offers) ProductNames(project uint32) ProductNames {
 	n, v := ProductNames{ids: map[string]bool{}, byName: map[string][]string{}}, e.core.Catalog.View()
 	v.EachDocument(project, catalog.DocumentSKU, func(d *catalog.Document) { n.ids[d.ID], n.ids[d.Key] = true, true })
@@ -28,7 +28,8 @@ func (e *Offers) ProductNames(project uint32) ProductNames {
 	return n
 }
 
-// Find returns the ids of the products with a name. isID reports an id instead.
+// Find returns the source IDs of the products with a name. isID reports that the argument is itself
+// an ID.
 func (n ProductNames) Find(said string) (ids []string, isID bool) {
 	if n.ids[said] || said == promo.ShippingUnit || said == promo.ShippingSource {
 		return nil, true
@@ -36,10 +37,10 @@ func (n ProductNames) Find(said string) (ids []string, isID bool) {
 	return n.byName[plainName(said)], false
 }
 
-// None reports a project without products.
+// None reports whether the project has no products.
 func (n ProductNames) None() bool { return len(n.ids) == 0 }
 
-// Has reports an id or a name of one of them.
+// Has reports whether the argument is a product's ID or name.
 func (n ProductNames) Has(said string) bool { return n.ids[said] || len(n.byName[plainName(said)]) > 0 }
 
 func plainName(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }

@@ -6,25 +6,23 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// profile is a customer as rules and segments see one: what is stored, with what the request
-// says over it. A redemption writes down just that.
+// profile is the customer that rules and segments see: the stored profile overlaid with the
+// request's, as a redemption would store it.
 type profile struct {
-	id      coupon.ID // zero for who comes into being with the request
+	id      coupon.ID // zero for a new customer
 	said    wire.Customer
-	created int64 // unix milliseconds; 0 for who comes into being with the request
-	updated int64 // the same
-	now     int64 // for which it is evaluated
+	created int64 // Unix milliseconds; 0 for a new customer
+	updated int64 // likewise
+	now     int64 // evaluation time
 }
 
-// profileCache keeps the profile from the first rule that asks to the next look, since it is
-// encrypted where it is stored.
+// profileCache holds the decrypted profile until the next load.
 type profileCache struct {
 	profile profile
 	known   bool // the request names a customer
 }
 
-// who reads the profile of the request's customer, nil where it names nobody. Without a rule
-// that asks nobody opens it.
+// who decrypts the customer's profile on first use. It returns nil without a customer.
 func (in *input) who() *profile {
 	k := in.profile
 	if k == nil {

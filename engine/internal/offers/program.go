@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// FindProgram finds a campaign of loyalty cards. Others do not exist under this address.
+// FindProgram finds a loyalty program. Other campaigns are reported as not found.
 func (e *Offers) FindProgram(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
 	program, err := e.FindCampaign(ctx, c, ref, role)
 	if err != nil {
@@ -46,7 +46,7 @@ func (e *Offers) FindMember(ctx context.Context, c *core.Call, program, ref stri
 
 const onlyOfPrograms = "is only allowed in campaigns of type " + wire.CampaignLoyaltyProgram
 
-// compileProgram checks what only a loyalty program may say of itself.
+// compileProgram validates the settings specific to loyalty programs.
 func compileProgram(c *core.Call, req *wire.CampaignCreate, p *catalog.Publishing) (err error) {
 	isProgram := req.Voucher != nil && req.Voucher.Type == wire.VoucherLoyalty
 	if p.AutoJoin = req.AutoJoin; p.AutoJoin && !isProgram {
@@ -56,8 +56,8 @@ func compileProgram(c *core.Call, req *wire.CampaignCreate, p *catalog.Publishin
 	return err
 }
 
-// patchProgram adds the same to an update, and returns what the request says of the cards. What stays as it is is left
-// out: clients send back all that they have read, and older nodes do not know these settings.
+// patchProgram adds those settings to an update and returns the requested card template. Unchanged
+// values are omitted, because clients echo them and older nodes do not support them.
 func patchProgram(c *core.Call, m *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) (*wire.CampaignVoucher, error) {
 	isProgram := m.Voucher.Type == wire.VoucherLoyalty || m.Ordinal == noCampaign
 	if on, said := req.AutoJoin.Get(); said && on != m.AutoJoin {

@@ -20,14 +20,13 @@ var tierKind = core.DocumentKind{Kind: catalog.DocumentTier, Name: "promotion ti
 const (
 	// tiersMax bounds the tiers of a campaign, which are listed on one page.
 	tiersMax = 200
-	// projectTiersMax bounds what one question after promotions evaluates.
+	// projectTiersMax bounds the work of one promotion validation.
 	projectTiersMax = 5_000
-	// tierLimitsMax leaves room for those of the campaign: one use counts under all of them.
+	// tierLimitsMax leaves capacity for the campaign's limits, which also apply.
 	tierLimitsMax      = 6
 	promotionLimitsMax = shard.TakesMax - len(everyTierCounts) - tierLimitsMax
 )
 
-// findPromotion reads a campaign that has tiers.
 func (e *Offers) findPromotion(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
 	campaign, err := e.FindCampaign(ctx, c, ref, role)
 	if err == nil && !IsPromotion(campaign) {
@@ -74,10 +73,10 @@ func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog
 				t.Hierarchy = max(t.Hierarchy, other.Hierarchy)
 			}
 		}
-		t.Hierarchy++ // the last one
+		t.Hierarchy++ // place it last
 	}
 	live := !t.Off
-	t.Off = t.Off || rule != "" // nobody redeems it before it follows its rule
+	t.Off = t.Off || rule != "" // disabled until its rule is assigned
 	text, err := json.Marshal(t)
 	if err != nil {
 		return nil, core.AsWire(c, err)
@@ -88,9 +87,9 @@ func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog
 	}{campaign.ID, req}
 	put := &catalog.PutDocument{Project: c.Caller.Project, Kind: tierKind.Kind, Campaign: campaign.Ordinal, Body: text}
 	var d *catalog.Document
-	if refusal == nil { // nothing that the request says is refused after this
+	if refusal == nil { // validation is complete
 		d, err = e.core.CreateDocument(ctx, c, tierKind, said, put)
-	} else { // the first attempt may have made it
+	} else { // an earlier attempt may have created it
 		reply, refusal := e.core.InsteadOf(ctx, refusal, c, tierKind.Op, said, put)
 		d, err = e.core.DocumentOf(ctx, c, tierKind, "", &reply, refusal)
 	}
@@ -101,12 +100,12 @@ func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog
 		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but its usage counter was not created yet: "+err.Error())
 	}
 	if rule == "" || e.TermsOf(e.core.Catalog.View(), ProjectOf(c, e.core.Catalog.View()), []byte(d.ID)) != nil {
-		return d, nil // a retry finds what the first attempt did
+		return d, nil // no rule, or an earlier attempt assigned it
 	}
 	return e.RuleOfTier(ctx, c, d, rule, live)
 }
 
-// roomForTiers refuses more tiers than a campaign, which has some, or a project may have.
+// roomForTiers enforces the tier limits of the campaign and project.
 func (e *Offers) roomForTiers(c *core.Call, has, more int) error {
 	if has+more > tiersMax {
 		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign can have at most %d tiers", tiersMax))
@@ -117,10 +116,10 @@ func (e *Offers) roomForTiers(c *core.Call, has, more int) error {
 	return nil
 }
 
-// RuleOfTier makes a new tier follow a validation rule of its own, and then switches it on.
+// RuleOfTier assigns a validation rule to a new tier, then enables it if live is set.
 func (e *Offers) RuleOfTier(ctx context.Context, c *core.Call, d *catalog.Document, rule string, live bool) (*catalog.Document, error) {
 	err := e.setCodeRule(ctx, c, d.ID, d.Campaign, rule)
-	if core.IsKey(err, wire.KeyNotFound) { // the rule was deleted a moment ago, and the tier would stay off for ever
+	if core.IsKey(err, wire.KeyNotFound) { // the rule was just deleted, so the tier could never be enabled
 		quiet := *c
 		quiet.Key = ""
 		if err := e.DeletePromotionTier(ctx, quiet, d.ID); err != nil && !core.IsKey(err, wire.KeyNotFound) {
@@ -141,7 +140,7 @@ func (e *Offers) RuleOfTier(ctx context.Context, c *core.Call, d *catalog.Docume
 	return e.core.FindDocument(ctx, c, tierKind, d.ID, core.RoleUser)
 }
 
-// compileTier checks a tier and brings it into the catalog's form.
+// compileTier validates a tier and returns its stored form.
 func (e *Offers) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*tierBody, error) {
 	t := &tierBody{Name: req.Name, Banner: req.Banner, Metadata: json.RawMessage(req.Metadata), Hierarchy: req.Hierarchy.Or(0),
 		Off: !req.Active.Or(true), Start: int64(req.StartDate), End: int64(req.ExpirationDate)}
@@ -180,7 +179,6 @@ func (e *Offers) checkTier(c *core.Call, before json.RawMessage, t *tierBody) er
 	return nil
 }
 
-// compileTierLimits reads limits that count one tier.
 func (e *Offers) compileTierLimits(c *core.Call, limits []wire.CampaignLimit) ([]catalog.Limit, error) {
 	if len(limits) > tierLimitsMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "limits", fmt.Sprintf("has more than %d limits", tierLimitsMax))
@@ -194,7 +192,7 @@ func (e *Offers) compileTierLimits(c *core.Call, limits []wire.CampaignLimit) ([
 	return e.compileTerms(c, wire.VoucherDiscount, &wire.CampaignTerms{Limits: limits})
 }
 
-// tiersOf returns the tiers of a campaign in their hierarchy.
+// tiersOf returns a campaign's tiers in hierarchy order.
 func (e *Offers) tiersOf(v catalog.View, campaign uint32) []*catalog.Document {
 	tiers := slices.DeleteFunc(v.DocumentsOfCampaign(campaign), func(d *catalog.Document) bool { return d.Kind != catalog.DocumentTier })
 	slices.SortStableFunc(tiers, func(a, b *catalog.Document) int { return cmp.Compare(e.hierarchyOf(a), e.hierarchyOf(b)) })
@@ -208,7 +206,7 @@ func (e *Offers) hierarchyOf(d *catalog.Document) int64 {
 	return 0
 }
 
-// PromotionTier reads a tier by id, linearizably.
+// PromotionTier returns a tier by ID. The read is linearizable.
 func (e *Offers) PromotionTier(ctx context.Context, c core.Call, id string) (*wire.PromotionTier, error) {
 	d, err := e.core.FindDocument(ctx, &c, tierKind, id, core.RoleViewer)
 	if err != nil {
@@ -217,7 +215,7 @@ func (e *Offers) PromotionTier(ctx context.Context, c core.Call, id string) (*wi
 	return e.renderTier(e.core.Catalog.View(), d), nil
 }
 
-// editTier changes the content of a tier. When it returns, each redemption follows it (P7).
+// editTier edits a tier. The change applies to every redemption once it returns (P7).
 func (e *Offers) editTier(ctx context.Context, c *core.Call, id string, said any, copied wire.Copied, edit func(*tierBody) error) (*wire.PromotionTier, error) {
 	var saved *Edit
 	d, err := e.core.EditDocument(ctx, c, tierKind, id, said, func(old *catalog.Document) (string, json.RawMessage, error) {
@@ -238,7 +236,6 @@ func (e *Offers) editTier(ctx context.Context, c *core.Call, id string, said any
 	return e.renderTier(e.core.Catalog.View(), d), nil
 }
 
-// editedTier is the content that a tier gets by a change.
 func (e *Offers) editedTier(c *core.Call, old *catalog.Document, copied *wire.Copied, edit func(*tierBody) error) (*tierBody, *Edit, error) {
 	now, ok := e.tiers.of(old)
 	if !ok {
@@ -255,8 +252,8 @@ func (e *Offers) editedTier(c *core.Call, old *catalog.Document, copied *wire.Co
 	return &changed, saved, e.checkTier(c, now.Metadata, &changed)
 }
 
-// SetPromotionTierEnabled switches a tier. When it returns off, no redemption of it that comes
-// later passes, on any node (P7).
+// SetPromotionTierEnabled enables or disables a tier. Once a disable returns, no node redeems it
+// (P7).
 func (e *Offers) SetPromotionTierEnabled(ctx context.Context, c core.Call, id string, on bool) (*wire.PromotionTier, error) {
 	return e.editTier(ctx, &c, id, struct{ Enabled bool }{on}, wire.Copied{}, func(t *tierBody) error {
 		t.Off = !on
@@ -264,7 +261,7 @@ func (e *Offers) SetPromotionTierEnabled(ctx context.Context, c core.Call, id st
 	})
 }
 
-// UpdatePromotionTier changes what the request names.
+// UpdatePromotionTier applies a partial update.
 func (e *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error) {
 	if req.StartDate.Value.IsDay() || req.ExpirationDate.Value.IsDay() {
 		d, err := e.core.FindDocument(ctx, &c, tierKind, id, core.RoleUser)
@@ -296,7 +293,7 @@ func (e *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string
 			return nil, err
 		}
 	}
-	plain := *req // of which copy the request was made is no part of what it asks for
+	plain := *req // the copy's timestamps are not part of the fingerprint
 	plain.Copied = wire.Copied{}
 	out, err := e.editTier(ctx, &c, id, &plain, req.Copied, edit)
 	if err == nil {
@@ -355,14 +352,14 @@ func (e *Offers) patchTier(c *core.Call, t *tierBody, req *wire.PromotionTierUpd
 	return err
 }
 
-// patchField sets a field that a request names; null clears it.
+// patchField applies an optional update; null clears the field.
 func patchField[T any](field *T, said wire.Opt[T]) {
 	if said.Set {
 		*field = said.Value
 	}
 }
 
-// DeletePromotionTier deletes a tier. Its redemptions stay, and can be rolled back.
+// DeletePromotionTier deletes a tier. Its redemptions can still be rolled back.
 func (e *Offers) DeletePromotionTier(ctx context.Context, c core.Call, id string) error {
 	if err := e.core.DeleteDocument(ctx, &c, tierKind, id); err != nil {
 		return err
@@ -374,7 +371,7 @@ func (e *Offers) DeletePromotionTier(ctx context.Context, c core.Call, id string
 // TierQuery filters promotion tiers. Empty fields filter nothing.
 type TierQuery struct {
 	Page
-	// Available keeps those that are switched on and within their dates, or those that are not.
+	// Available filters by whether a tier is enabled and within its dates.
 	Available wire.Opt[bool]
 }
 
@@ -396,7 +393,7 @@ func (e *Offers) isAvailable(v catalog.View, d *catalog.Document, now int64) boo
 	return ok && !t.Off && within(t.Start, t.End) && campaign != nil && campaign.Active && within(campaign.Start, campaign.End)
 }
 
-// CampaignTiers lists all tiers of a campaign in their hierarchy.
+// CampaignTiers lists a campaign's tiers in hierarchy order.
 func (e *Offers) CampaignTiers(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.PromotionTier], error) {
 	found, err := e.findPromotion(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {

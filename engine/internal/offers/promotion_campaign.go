@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// compilePromotion checks a new campaign of the type PROMOTION. It says nothing of vouchers; its
-// tiers are checked before it is written, since they are written after it.
+// compilePromotion validates a new PROMOTION campaign. Its tiers are checked up front, because they
+// are written after it.
 func (e *Offers) compilePromotion(c *core.Call, req *wire.CampaignCreate) (*catalog.VoucherSpec, error) {
 	switch {
 	case req.Voucher != nil:
@@ -40,7 +40,7 @@ func (e *Offers) compilePromotion(c *core.Call, req *wire.CampaignCreate) (*cata
 	return &catalog.VoucherSpec{Type: wire.VoucherDiscount, Quantity: catalog.Unlimited}, nil
 }
 
-// checkTierBytes refuses a tier that the catalog would find too long.
+// checkTierBytes rejects a tier that would exceed the document size limit.
 func checkTierBytes(c *core.Call, t *tierBody) error {
 	longest := *t
 	longest.Off, longest.Hierarchy = true, max(t.Hierarchy, tiersMax)
@@ -51,8 +51,7 @@ func checkTierBytes(c *core.Call, t *tierBody) error {
 	return core.CheckBytes(c, tierKind.Invalid, "", len(text), catalog.RawBytesMax)
 }
 
-// checkFirstTiers refuses a new campaign for what the state has against its tiers, while nothing
-// is written yet.
+// checkFirstTiers checks the initial tiers' rules and count before anything is written.
 func (e *Offers) checkFirstTiers(ctx context.Context, c *core.Call, req *wire.CampaignCreate) error {
 	if req.Promotion == nil || len(req.Promotion.Tiers) == 0 {
 		return nil
@@ -65,12 +64,12 @@ func (e *Offers) checkFirstTiers(ctx context.Context, c *core.Call, req *wire.Ca
 	return e.roomForTiers(c, 0, len(req.Promotion.Tiers))
 }
 
-// NoVouchers refuses codes for a promotion.
+// NoVouchers returns the error for adding codes to a promotion.
 func NoVouchers(c *core.Call) *wire.Error {
 	return core.Field(c, wire.KeyInvalidVoucher, "campaign", "is a promotion, which has tiers and no vouchers")
 }
 
-// fieldWithin puts the path of an object in front of the field that an error names.
+// fieldWithin prefixes an error's field with path.
 func fieldWithin(err error, path string) error {
 	if e, ok := err.(*wire.Error); ok && e.Field != "" {
 		if strings.HasPrefix(e.Details, e.Field+" ") {
@@ -81,7 +80,7 @@ func fieldWithin(err error, path string) error {
 	return err
 }
 
-// checkPromotionLimits leaves room for the limits of tiers: one use counts under all of them.
+// checkPromotionLimits leaves capacity for the limits of tiers, which also apply.
 func checkPromotionLimits(c *core.Call, n int) error {
 	if n > promotionLimitsMax {
 		return core.Field(c, wire.KeyInvalidCampaignParams, "limits", fmt.Sprintf("A promotion can have at most %d limits, plus %d per tier",
@@ -90,8 +89,8 @@ func checkPromotionLimits(c *core.Call, n int) error {
 	return nil
 }
 
-// firstTiers creates the tiers that a new campaign came with, each under a key of its own: a
-// retry goes on where the first attempt ended.
+// firstTiers creates a new campaign's tiers, each with its own idempotency key so that a retry
+// resumes.
 func (e *Offers) firstTiers(ctx context.Context, c *core.Call, campaign *catalog.Campaign, req *wire.CampaignCreate) error {
 	if req.Promotion == nil {
 		return nil

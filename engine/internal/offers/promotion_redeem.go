@@ -14,14 +14,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A promotion tier is a code that nobody types. What it gives, and when, is a document of
-// the catalog. Its counters are those of a code of its campaign, whose text is the id of the
-// tier. So limits, reservations, records, rollbacks and returns are those of codes.
+// A promotion tier is a catalog document backed by a hidden code whose text is the tier's ID.
+// Limits, reservations, records, rollbacks and returns therefore work as for codes.
 //
-// The code is made after the document. A crash between the two leaves a tier without a code;
-// who asks for such a tier makes the code.
+// The code is created after the document. After a crash in between, the next request for the tier
+// creates it.
 
-// tierBody is the content of a tier as the catalog keeps it.
+// tierBody is a stored tier.
 type tierBody struct {
 	Name      string          `json:"name,omitempty"`
 	Banner    string          `json:"banner,omitempty"`
@@ -36,28 +35,26 @@ type tierBody struct {
 	Limits    []catalog.Limit `json:"limits,omitempty"`
 }
 
-// decisive is what a tier gives and when, without what describes it.
+// decisive returns the fields that affect redemption.
 func (t tierBody) decisive() any {
 	discount := discountSaid(t.Discount)
 	t.Name, t.Banner, t.Category, t.Metadata, t.Discount = "", "", "", nil, nil
 	return struct{ Discount, Tier any }{discount, t}
 }
 
-// tier is the content of a tier as it is evaluated.
+// tier is a decoded tierBody.
 type tier struct {
 	tierBody
 	discount promo.Discount
 	schedule *promo.Schedule
-	counted  []catalog.Limit // Limits with those that every tier counts under
+	counted  []catalog.Limit // Limits plus everyTierCounts
 }
 
-// tierCache keeps tiers as they are evaluated.
 type tierCache struct {
 	core.Decoded[catalog.Document, tier]
 }
 
-// of returns the content of a tier. False: a later version wrote it, and it cannot be read
-// here.
+// of decodes a tier. It returns false if a newer version wrote it.
 func (k *tierCache) of(d *catalog.Document) (*tier, bool) {
 	return k.Find(d, func() (t tier, err error) {
 		if err = json.Unmarshal(d.Body, &t.tierBody); err != nil {
@@ -84,15 +81,14 @@ func ReadSchedule(text json.RawMessage) (*promo.Schedule, error) {
 	return &schedule, err
 }
 
-// everyTierCounts are limits that never refuse. Each tier counts under them from its creation on,
-// so that a limit that is set later knows what was before, and the sums can be shown.
+// everyTierCounts are unreachable limits that count every tier's usage from its creation, for
+// reports and for limits added later.
 var everyTierCounts = [...]catalog.Limit{
 	{Scope: wire.ScopePerCode, Measure: wire.MeasureRedemptions, Most: coupon.AmountMax},
 	{Scope: wire.ScopePerCode, Measure: wire.MeasureDiscountAmount, Most: coupon.AmountMax},
 }
 
-// joinLimits returns all limits, and of two that count the same the lower one: both would take
-// of one meter.
+// joinLimits merges limits. Of two that share a counter, the lower one wins.
 func joinLimits(some, more []catalog.Limit) []catalog.Limit {
 	out := slices.Clone(some)
 	for i := range more {
@@ -108,7 +104,7 @@ func joinLimits(some, more []catalog.Limit) []catalog.Limit {
 	return out
 }
 
-// limitsOf are those that a use of the code meets. Who only asks meets none that never refuse.
+// limitsOf returns the limits that apply to the code. Read-only requests can skip everyTierCounts.
 func (p *redeemable) limitsOf(reads bool) []catalog.Limit {
 	switch {
 	case p.campaign == nil:
@@ -121,17 +117,15 @@ func (p *redeemable) limitsOf(reads bool) []catalog.Limit {
 	return joinLimits(p.campaign.Limits, p.promotion.counted)
 }
 
-// isTier reports a part that a request named as a promotion tier.
 func (p *redeemable) isTier() bool {
 	return p.asked != nil && p.asked.Object == wire.ObjectPromotionTier
 }
 
-// object is what the request named, as answers call it.
 func (p *redeemable) object() string {
 	return cmp.Or(p.asked.Object, wire.ObjectVoucher)
 }
 
-// foreign is object for what is no voucher.
+// foreign is like object, but returns "" for a voucher.
 func (p *redeemable) foreign() string {
 	if object := p.object(); object != wire.ObjectVoucher {
 		return object
@@ -139,8 +133,8 @@ func (p *redeemable) foreign() string {
 	return ""
 }
 
-// findTier finds what the tier gives, and adds its terms to those of its campaign. False: there
-// is no such tier, or none that can be read here.
+// findTier adds the tier's terms to its campaign's. It returns false if the tier is missing or
+// unreadable.
 func (p *redeemable) findTier(ld *loader) bool {
 	d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentTier, p.asked.ID)
 	if !ok || p.campaign == nil || d.Campaign != p.campaign.Ordinal {
@@ -165,14 +159,13 @@ func (p *redeemable) findTier(ld *loader) bool {
 	return true
 }
 
-// refOf finds the code behind what a request names. A tier is found by its id alone, and by
-// its id nothing else.
+// refOf resolves a redeemable to its code. Tiers resolve only by ID, and tier IDs only to tiers.
 func (e *Offers) refOf(p *catalog.Project, asked *wire.Redeemable, folded []byte) codeRef {
 	ours := false
 	switch asked.Object {
 	case wire.ObjectPromotionTier:
 		ours = e.isTierID(asked.ID)
-	case wire.ObjectPromotionStack: // that is gone; it may have been redeemed before
+	case wire.ObjectPromotionStack: // deleted, but it may have a receipt
 		_, ours = e.core.Secret.ParseCatalogID(coupon.PrefixStack, asked.ID)
 	default:
 		return e.Resolve(p, asked.ID, folded)
@@ -183,21 +176,20 @@ func (e *Offers) refOf(p *catalog.Project, asked *wire.Redeemable, folded []byte
 	return e.Hashed(p, []byte(asked.ID))
 }
 
-// isTierID reports a text that is the id of a promotion tier. Its code has that text, and is no
-// voucher.
+// isTierID reports whether text is a promotion tier's ID, and thus its hidden code.
 func (e *Offers) isTierID(text string) bool {
 	_, ok := e.core.Secret.ParseCatalogID(coupon.PrefixTier, text)
 	return ok
 }
 
-// Hashed is the code of a text that is the same however it is folded.
+// Hashed returns the ref of a text that needs no normalization.
 func (e *Offers) Hashed(p *catalog.Project, text []byte) codeRef {
 	h := e.core.Secret.Hash(p.ID, coupon.DomainCode, text)
 	return codeRef{Known: true, Group: e.core.ShardOf(h.Slot()),
 		Query: shard.Query{Project: p.Ordinal, Rules: RulesOf(p), Hash: h, Folded: text}}
 }
 
-// makeTierCodes makes the codes of tiers that have none, and reports whether there was one.
+// makeTierCodes creates missing tier codes and reports whether there were any.
 func (ld *loader) makeTierCodes(ctx context.Context) (made bool, err error) {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
@@ -216,8 +208,7 @@ func (ld *loader) makeTierCodes(ctx context.Context) (made bool, err error) {
 	return made, nil
 }
 
-// makeTierCode makes the code that a tier counts with. If it is there already, that is fine: two
-// nodes may do it at once.
+// makeTierCode creates a tier's hidden code. Nodes may race, so a duplicate is not an error.
 func (e *Offers) makeTierCode(ctx context.Context, c *core.Call, p *catalog.Project, d *catalog.Document) error {
 	campaign := e.core.Catalog.View().Campaign(d.Campaign)
 	ref := e.Hashed(p, []byte(d.ID))

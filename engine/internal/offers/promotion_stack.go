@@ -14,14 +14,14 @@ import (
 var stackKind = core.DocumentKind{Kind: catalog.DocumentStack, Name: "promotion stack", Op: core.OpStack,
 	Invalid: wire.KeyInvalidPayload, Fence: catalog.CampaignFence}
 
-// stackTiersMin: one tier alone is redeemed by its own id, as one redemption. A stack always is
-// several, which the key of a request relies on.
+// stackTiersMin ensures that a stack is always a multi-code redemption, which idempotency relies
+// on.
 const stackTiersMin = 2
 
 // stacksMax bounds the stacks of a campaign, which are listed on one page.
 const stacksMax = 200
 
-// CreatePromotionStack puts tiers of a campaign together under one id.
+// CreatePromotionStack groups tiers of a campaign under one ID.
 func (e *Offers) CreatePromotionStack(ctx context.Context, c core.Call, campaign string, req *wire.PromotionStackCreate) (*wire.PromotionStack, error) {
 	found, err := e.findPromotion(ctx, &c, campaign, core.RoleUser)
 	if err != nil {
@@ -78,7 +78,6 @@ func (e *Offers) stacksOf(v catalog.View, campaign uint32) []*catalog.Document {
 	return slices.DeleteFunc(v.DocumentsOfCampaign(campaign), func(d *catalog.Document) bool { return d.Kind != catalog.DocumentStack })
 }
 
-// findStack reads a stack of a campaign.
 func (e *Offers) findStack(ctx context.Context, c *core.Call, campaign, id, role string) (*catalog.Document, error) {
 	found, err := e.findPromotion(ctx, c, campaign, role)
 	if err != nil {
@@ -91,7 +90,7 @@ func (e *Offers) findStack(ctx context.Context, c *core.Call, campaign, id, role
 	return d, nil
 }
 
-// PromotionStack reads a stack, linearizably.
+// PromotionStack returns a stack. The read is linearizable.
 func (e *Offers) PromotionStack(ctx context.Context, c core.Call, campaign, id string) (*wire.PromotionStack, error) {
 	d, err := e.findStack(ctx, &c, campaign, id, core.RoleViewer)
 	if err != nil {
@@ -100,8 +99,7 @@ func (e *Offers) PromotionStack(ctx context.Context, c core.Call, campaign, id s
 	return e.renderStack(e.core.Catalog.View(), d), nil
 }
 
-// UpdatePromotionStack changes what the request names. When it returns, each redemption follows it
-// (P7).
+// UpdatePromotionStack applies a partial update, which is in effect when it returns (P7).
 func (e *Offers) UpdatePromotionStack(ctx context.Context, c core.Call, campaign, id string, req *wire.PromotionStackUpdate) (*wire.PromotionStack, error) {
 	if _, err := e.findStack(ctx, &c, campaign, id, core.RoleUser); err != nil {
 		return nil, err
@@ -125,7 +123,7 @@ func (e *Offers) UpdatePromotionStack(ctx context.Context, c core.Call, campaign
 	return e.renderStack(e.core.Catalog.View(), d), nil
 }
 
-// DeletePromotionStack deletes a stack. Its tiers stay.
+// DeletePromotionStack deletes a stack but not its tiers.
 func (e *Offers) DeletePromotionStack(ctx context.Context, c core.Call, campaign, id string) error {
 	if _, err := e.findStack(ctx, &c, campaign, id, core.RoleUser); err != nil {
 		return err

@@ -11,8 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Prospect says what would refuse a code now, whatever is bought and wherever, and what the code asks of a sale. id is that
-// of a code, or of a campaign for a code that it could give. Without a customer, what is asked of one is left out.
+// Prospect returns a code's terms and the checks that would fail for any order and store. id names
+// a code, or a campaign for a hypothetical code. Without a customer, customer conditions are
+// skipped.
 func (e *Offers) Prospect(ctx context.Context, c core.Call, id, customer string) (*wire.ExplainedRedeemable, error) {
 	req := new(wire.RedeemRequest)
 	if customer != "" {
@@ -45,7 +46,7 @@ func (e *Offers) Prospect(ctx context.Context, c core.Call, id, customer string)
 	return out, nil
 }
 
-// offerByID does not take the text of a code: here nobody can guess one.
+// offerByID accepts no code text, so it cannot be used for guessing.
 func (q Qualifier) offerByID(id string) (Offer, bool) {
 	if _, ok := q.E.core.Secret.ParseID(coupon.PrefixVoucher, id); ok {
 		return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: id}}, Ref: q.E.ResolveText(q.project, id, nil)}, true
@@ -56,9 +57,9 @@ func (q Qualifier) offerByID(id string) (Offer, bool) {
 	return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectCampaign}}}, false
 }
 
-// obstacles are the checks that fail, without those that only miss what was not said.
+// obstacles returns the failed checks, except those due to omitted input.
 func (q Qualifier) obstacles(checks []wire.ExplainCheck) []wire.ExplainCheck {
-	holds := false // the validation rule whose conditions follow: one of them may fail beside an "or"
+	holds := false // the enclosing rule passed, although a branch of an "or" may fail
 	return slices.DeleteFunc(checks, func(c wire.ExplainCheck) bool {
 		passed, known := c.Passed.Get()
 		if strings.HasPrefix(c.Name, ruleCheckPrefix) {

@@ -10,14 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a public key validates and redeems goes the way of all redemptions. The answers
-// differ: of a code that is refused they do not say why, nor whether there is such a code,
-// unless whoever asks may know it: its holder, proven by a customer token, and everybody
-// where the campaign calls its codes public.
+// Public keys use the normal redemption path, but a decline reveals neither its reason nor whether
+// the code exists. The exceptions are the code's owner, authenticated by a customer token, and
+// campaigns with public codes.
 //
-// With several codes even the question which of them is skipped would tell something about
-// a code that is refused. So each is tried alone first, and those that are refused alone do
-// not take part.
+// With several codes, even the set of skipped ones would leak information. Each is therefore
+// validated alone first, and declined ones are dropped.
 
 func FirstRefusal(alone []triedAlone) error {
 	for i := range alone {
@@ -28,9 +26,9 @@ func FirstRefusal(alone []triedAlone) error {
 	return nil
 }
 
-// Claimed is the customer of a request. A token says who it is, whatever the page says.
-// Without one a single name is left: two would join customers, and a profile would
-// overwrite that of a customer whom the page only claims to be open for.
+// Claimed returns the customer of a public request. A token overrides the request. Without one,
+// only a single identifier is accepted, so that the caller cannot merge customers or overwrite a
+// profile.
 func Claimed(c *core.Call, said *wire.Customer) *wire.Customer {
 	if core.AsShopper(c).Customer != (coupon.ID{}) {
 		return &wire.Customer{ID: core.AsShopper(c).ID}
@@ -50,14 +48,13 @@ func Claimed(c *core.Call, said *wire.Customer) *wire.Customer {
 	return nil
 }
 
-// triedAlone is what became of one code of several when it was tried alone.
+// triedAlone is the result of validating one code alone.
 type triedAlone struct {
 	Refused *wire.Error
 	Rules   wire.StackingRules
 }
 
-// TryAlone validates each of several codes for itself, and returns those that pass. One code
-// is tried by the request itself.
+// TryAlone validates each code alone and returns those that pass. A single code is passed through.
 func TryAlone(c *core.Call, ctx context.Context, e *Offers, req *wire.RedeemRequest) ([]triedAlone, []wire.Redeemable, error) {
 	if len(req.Redeemables) < 2 {
 		return nil, req.Redeemables, nil
@@ -87,22 +84,20 @@ func (e *Offers) ValidatePublic(ctx context.Context, c *core.Call, req *wire.Red
 	return val.respond(ctx, out)
 }
 
-// IsStranger reports a public key without a proof of who asks.
+// IsStranger reports whether the caller is a public key without a customer token.
 func IsStranger(c *core.Call) bool {
 	return core.AsShopper(c) != nil && core.AsShopper(c).Customer == (coupon.ID{})
 }
 
-// mayHold reports whether whoever asks may use the codes of a holder, if the request is that
-// customer's.
+// mayHold reports whether the caller may use the codes of holder, the request's customer.
 func mayHold(c *core.Call, holder coupon.ID) bool {
 	return !IsStranger(c) || core.AsShopper(c).Named == holder
 }
 
-// mayTell reports whether whoever asks may know why the code is refused.
 func (in *input) mayTell(p *part) bool {
 	v := &p.Look.View
 	switch {
-	case core.AsShopper(in.C) == nil, p.isTier(): // a promotion is no secret
+	case core.AsShopper(in.C) == nil, p.isTier(): // promotions are not secret
 		return true
 	case !v.Found || v.Deleted:
 		return false
@@ -112,8 +107,8 @@ func (in *input) mayTell(p *part) bool {
 	return !IsStranger(in.C) && v.Holder == in.customer.ID
 }
 
-// told is a refusal as the caller gets it. What is kept from public keys counts as a wrong
-// guess, and so does a wrong PIN.
+// told returns the decline that the caller may see. A redacted decline counts as a wrong guess, as
+// does a public key's wrong PIN.
 func (in *input) told(p *part, why *wire.Error) *wire.Error {
 	tells := in.mayTell(p)
 	if !tells || why.Key == wire.KeyWrongPIN && core.AsShopper(in.C) != nil {
@@ -131,7 +126,7 @@ func (in *input) told(p *part, why *wire.Error) *wire.Error {
 	return hidden
 }
 
-// toldAtEnd is told for the error that ends a redemption.
+// toldAtEnd applies input.told to a redemption's final error.
 func (co *checkout) toldAtEnd(err error) error {
 	e, ok := errors.AsType[*wire.Error](err)
 	if core.AsShopper(co.C) == nil || !ok || len(co.Codes) == 0 {
@@ -143,8 +138,8 @@ func (co *checkout) toldAtEnd(err error) error {
 	return co.told(co.blamedPart(), e)
 }
 
-// HideCustomer leaves of the customer of a redemption what the page said itself: the id opens
-// codes that the customer holds.
+// HideCustomer removes customer data that an anonymous caller did not supply, since the ID gives
+// access to the customer's codes.
 func HideCustomer(c *core.Call, out *wire.RedeemResponse) {
 	if !IsStranger(c) {
 		return
@@ -171,7 +166,7 @@ func hideFromOrder(c *core.Call, o *wire.OrderCalculated) {
 	}
 }
 
-// MayJoin reports a campaign of which a page can get a code.
+// MayJoin reports whether the caller can claim a code from the campaign.
 func MayJoin(c *core.Call, p *catalog.Project, campaign *catalog.Campaign) bool {
 	if core.AsShopper(c) != nil && core.AsShopper(c).Entered {
 		return campaign.Claimable && !IsPromotion(campaign)
@@ -179,8 +174,7 @@ func MayJoin(c *core.Call, p *catalog.Project, campaign *catalog.Campaign) bool 
 	return core.AsShopper(c) == nil || campaign.JoinOnce && !IsPromotion(campaign) && p.PublicKeys.Allows(AllowPublish)
 }
 
-// IsPublishingRefused reports an error that says something about the campaign: a page learns no
-// more than that there is no code.
+// IsPublishingRefused reports whether err reveals campaign state that public callers must not see.
 func IsPublishingRefused(err error) bool {
 	var e *wire.Error
 	if !errors.As(err, &e) {
@@ -190,7 +184,7 @@ func IsPublishingRefused(err error) bool {
 	return refused && e.Key != wire.KeyCapacity || e.Key == wire.KeyNotFound || e.Key == wire.KeyNoVoucherSuitableForPublishing
 }
 
-// What a project may allow public keys to do, beside validating.
+// Actions that a project may allow public keys in addition to validation.
 const (
 	AllowRedeem         = "redeem"
 	AllowReserve        = "reserve"
@@ -199,9 +193,9 @@ const (
 	AllowUpdateCustomer = "update_customer"
 )
 
-// publicActs are the words of public_keys.allow.
+// PublicActs are the values of public_keys.allow.
 var PublicActs = []string{AllowRedeem, AllowReserve, AllowPublish, AllowTrack, AllowUpdateCustomer}
 
-// WrongGuessesMax is how many codes a guesser may get wrong in guessesWithin: nobody mistypes
-// so many, and at this rate a code of 12 random characters lasts for ever.
+// WrongGuessesMax is the number of wrong codes allowed per rate limit window. It exceeds plausible
+// typos but keeps 12 random characters unguessable.
 const WrongGuessesMax = 20

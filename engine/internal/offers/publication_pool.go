@@ -9,9 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// CodePools know which codes of a campaign are free. They are a memory of this node and decide
-// nothing: of a crowd each is offered a code of its own, where it would else be refused by the
-// shard again and again.
+// codePools caches each campaign's free codes on this node. It only reduces contention, by offering
+// concurrent publications different codes; the shard decides.
 type codePools struct {
 	mu    sync.Mutex
 	pools map[poolName]*CodePool // guarded by mu
@@ -21,13 +20,13 @@ type poolName struct {
 	shard    int
 	campaign uint32
 	shared   bool
-	kept     string // the spans of codes that files keep
+	kept     string // spans reserved for exports
 }
 
 const (
-	// poolsMax bounds the campaigns whose codes are remembered: of more, all are looked up again.
+	// poolsMax bounds the pools. Exceeding it clears the cache.
 	poolsMax = 1024
-	// poolCodesMax bounds the codes that are looked up ahead.
+	// poolCodesMax bounds the prefetched codes.
 	poolCodesMax = 256
 )
 
@@ -46,8 +45,8 @@ func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, kept sh
 	return pool
 }
 
-// hasFree reports whether a campaign has a code to give on a shard. Beyond poolsMax campaigns it
-// says yes: to look through all of their codes for each question would take too long.
+// hasFree reports whether a campaign has a free code on a shard. With a full cache it assumes so,
+// to avoid a scan per request.
 func (p *codePools) hasFree(g *core.ShardGroup, campaign uint32, shared bool, kept shard.Spans) bool {
 	p.mu.Lock()
 	unknown := len(p.pools) >= poolsMax && p.pools[poolName{g.Index, campaign, shared, kept.String()}] == nil
@@ -55,21 +54,21 @@ func (p *codePools) hasFree(g *core.ShardGroup, campaign uint32, shared bool, ke
 	return unknown || p.Of(g, campaign, shared, kept).hasFree(g.State)
 }
 
-// CodePool has free codes of one campaign in one shard.
+// CodePool holds free codes of one campaign on one shard.
 type CodePool struct {
 	mu     sync.Mutex
 	search shard.FreeCodes   // guarded by mu
-	free   []shard.CodePlace // guarded by mu: found and not offered, the next one last
-	out    int               // guarded by mu: offered and undecided
-	// since is how far the journal had come when the search began; again says that codes
-	// behind it may be free.
+	free   []shard.CodePlace // guarded by mu; not yet offered, next one last
+	out    int               // guarded by mu; offered and undecided
+	// since is the journal position when the scan began. again is set if scanned codes may have
+	// become free.
 	since   uint64        // guarded by mu
 	again   bool          // guarded by mu
-	changed chan struct{} // guarded by mu: closed when a code was decided
+	changed chan struct{} // guarded by mu; closed when a code is decided
 }
 
-// Take fills codes up to want, with fewer when there are no more. While others have codes that
-// they may not need, wait says to wait for those.
+// Take fills codes up to want, or as far as possible. If wait is set, it waits for codes that other
+// callers may return.
 func (p *CodePool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.CodePlace, want int, wait bool) error {
 	for {
 		p.mu.Lock()
@@ -83,7 +82,7 @@ func (p *CodePool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.Code
 			p.mu.Unlock()
 			return nil
 		}
-		// Two who keep what they have and wait for more would wait for each other.
+		// Return the partial set first, or two waiters could deadlock.
 		p.free, p.out = append(p.free, *codes...), p.out-len(*codes)
 		if len(*codes) > 0 {
 			p.tell()
@@ -99,8 +98,8 @@ func (p *CodePool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.Code
 	}
 }
 
-// find looks up free codes until there are n. When all was looked through and some may have
-// become free since, it begins anew, but not while codes are offered: they would be found twice.
+// find scans until n codes are free. A finished scan restarts if codes may have been freed, but not
+// while any are on offer, since it would find those again.
 func (p *CodePool) find(s *shard.Shard, n int) {
 	for len(p.free) < n {
 		var found []shard.CodePlace
@@ -118,7 +117,7 @@ func (p *CodePool) find(s *shard.Shard, n int) {
 	}
 }
 
-// hasFree takes no code. Those that were found earlier and are gone since it forgets.
+// hasFree reports whether a code is free, dropping stale entries.
 func (p *CodePool) hasFree(s *shard.Shard) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -128,19 +127,18 @@ func (p *CodePool) hasFree(s *shard.Shard) bool {
 		if last < 0 || s.IsFree(p.free[last], p.search.Shared) {
 			return last >= 0
 		}
-		p.free, p.again = p.free[:last], true // as in refused
+		p.free, p.again = p.free[:last], true
 	}
 }
 
-// Used says that the codes are the customer's.
+// Used reports that the codes were assigned.
 func (p *CodePool) Used(codes *[]shard.CodePlace) {
 	if p != nil {
 		p.settle(codes, nil)
 	}
 }
 
-// GiveBack returns codes that were not needed. What became of them may be unknown: the shard
-// will say.
+// GiveBack returns unused codes. An unknown outcome is safe, because the shard checks them again.
 func (p *CodePool) GiveBack(codes *[]shard.CodePlace) { p.settle(codes, *codes) }
 
 func (p *CodePool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
@@ -157,11 +155,11 @@ func (p *CodePool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
 	*codes = nil
 }
 
-// Refused says that a code is not free.
+// Refused reports that code is not free.
 func (p *CodePool) Refused(codes *[]shard.CodePlace, code shard.CodePlace) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.again = true // it may become so: a session that has reserved it may end
+	p.again = true // its reservation may expire
 	*codes = slices.DeleteFunc(slices.Clone(*codes), func(c shard.CodePlace) bool { return c == code })
 	if p.search.Shared {
 		p.free = nil
@@ -171,7 +169,7 @@ func (p *CodePool) Refused(codes *[]shard.CodePlace, code shard.CodePlace) {
 	p.tell()
 }
 
-// tell wakes who waits for codes. mu is held.
+// tell wakes waiters. mu must be held.
 func (p *CodePool) tell() {
 	close(p.changed)
 	p.changed = make(chan struct{})

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// eventPublished names the codes of a publication in its event.
+// eventPublished adds a publication's codes to its event.
 func (e *Offers) eventPublished(rec *shard.Record, d *wire.EventData) {
 	d.PublicationID = e.core.Secret.FormatID(coupon.PrefixPublication, rec.ID)
 	for _, place := range shard.Published(nil, rec) {
@@ -23,8 +23,8 @@ func (e *Offers) eventPublished(rec *shard.Record, d *wire.EventData) {
 	d.Count = wire.Some(rec.Uses)
 }
 
-// CountPublications fills in how many publications the views know of a code. Where they cannot
-// say, nothing is said of publications: a zero would be wrong.
+// CountPublications sets a code's publication count. If the views are unavailable, it omits the
+// summary instead of reporting zero.
 func (e *Offers) CountPublications(code *shard.CodeView, out *wire.Voucher) {
 	page, err := e.Views.List(views.ListQuery{Kind: views.Publications, Project: code.Project,
 		Code: &views.Place{Slot: code.Slot, Ordinal: code.Ordinal}, Limit: 1})

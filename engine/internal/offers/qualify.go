@@ -14,11 +14,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Scenario is what a qualification looks at, and what it leaves out.
+// Scenario selects the offers and conditions that a qualification considers.
 type Scenario struct {
 	Wallet, Campaigns, tiers, stacks bool
-	LeavesOrder, leavesCustomer      bool // what rules ask of it does not matter
-	aboutLines, takesOffLines        bool // offers for products alone
+	LeavesOrder, leavesCustomer      bool // skip these conditions
+	aboutLines, takesOffLines        bool // product offers only
 }
 
 var scenarios = map[string]Scenario{
@@ -35,38 +35,38 @@ var scenarios = map[string]Scenario{
 }
 
 const (
-	// walletMax bounds the codes of a customer, and those without a campaign, that one qualification evaluates, the newest first.
+	// walletMax bounds the customer's codes and the standalone codes that one qualification
+	// evaluates, newest first.
 	walletMax = 100
-	// On her own page a customer gets up to olderMax more that are of use, of the newest ownLookMax. A browser keeps them
-	// all with their drawings, some 5 KB each, in 5 MB.
+	// The customer portal adds up to olderMax usable codes from the newest ownLookMax. At about 5
+	// KB each with images, they fit in a browser's 5 MB of storage.
 	olderMax, ownLookMax = 200, 1000
-	// nearMax is how many offers are shown that the order does not get yet.
+	// nearMax bounds the near misses shown.
 	nearMax = 5
 )
 
-// Qualification is a question for what a customer may use, on its way.
+// Qualification holds the state of a qualification request.
 type Qualification struct {
 	Qualifier
 	Scenario
 	found []qualified
-	// heldUntil is up to when the customer's codes were read, where later ones may be missing; else 0.
+	// heldUntil is the time of the views if the customer's newest codes may be missing, or 0.
 	heldUntil wire.Time
-	// LeftOut: a list had older codes than those among the candidates.
+	// LeftOut is set if older codes were omitted from the candidates.
 	LeftOut bool
 }
 
-// qualified is an offer that was tried.
 type qualified struct {
 	*Offer
 	fits bool
-	gain int64 // what it takes off the order
-	more int64 // how much more the order must cost; 0 when that would not do
-	// shown is there where so few offers were tried that a usual page has all of them.
+	gain int64 // discount on the order
+	more int64 // additional order amount needed; 0 if that would not help
+	// shown is rendered eagerly if all offers fit on one page.
 	shown *wire.Qualified
 }
 
-// Qualify finds what a customer may use on an order: the best deal first, each offer alone on the
-// order as it came. Limits, budgets, dates and rules are those of a redemption.
+// Qualify returns the offers that a customer can use on an order, best first. Each is evaluated
+// alone, with the checks of a redemption.
 func (e *Offers) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	scenario := scenarios[req.Scenario]
 	r, err := e.NewQualifier(ctx, &c, &req.Cart, Assumptions{AnyOrder: scenario.LeavesOrder, AnyCustomer: scenario.leavesCustomer})
@@ -108,7 +108,7 @@ func (e *Offers) Qualify(ctx context.Context, c core.Call, req *wire.Qualificati
 	return q.answer(ctx, &req.Options)
 }
 
-// isAbout reports whether the offer that was tried last is one that the scenario looks for.
+// isAbout reports whether the last evaluated offer matches the scenario.
 func (q *Qualification) isAbout() bool {
 	if !q.aboutLines && !q.takesOffLines {
 		return true
@@ -121,7 +121,7 @@ func (q *Qualification) isAbout() bool {
 	return q.aboutLines && slices.ContainsFunc(q.ev.Parts[0].rules, func(one partRule) bool { return one.rules != nil && one.rules.AboutLines() })
 }
 
-// gain is what the offer that was tried last takes off the order. What a gift card pays is none.
+// gain returns the total discount, excluding gift card payments.
 func (ev *Evaluation) gain() (sum int64) {
 	for _, p := range ev.chosen {
 		sum += p.use.Applied
@@ -129,8 +129,8 @@ func (ev *Evaluation) gain() (sum int64) {
 	return sum
 }
 
-// lacking is how much more the order must cost for the offer that was tried last, where nothing
-// else is in the way.
+// lacking returns the additional order amount that the offer needs, or 0 if anything else prevents
+// it.
 func (ev *Evaluation) lacking() (more int64) {
 	p := &ev.Parts[0]
 	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.broken.refusal != coupon.OrderRules || p.closed || p.lacks != "" || p.elsewhere {
@@ -155,7 +155,7 @@ func (ev *Evaluation) lacking() (more int64) {
 	return more
 }
 
-// sort puts the best deal first, or what else the request asks for.
+// sort orders the offers by rule, which defaults to best deal first.
 func (q *Qualification) sort(rule string) {
 	slices.SortStableFunc(q.found, func(a, b qualified) int {
 		newest := cmp.Or(cmp.Compare(b.created, a.created), strings.Compare(a.asked[0].ID, b.asked[0].ID))
@@ -169,7 +169,7 @@ func (q *Qualification) sort(rule string) {
 	})
 }
 
-// answer renders the page that the request asks for. Of many offers only those on it are rendered.
+// answer renders the requested page.
 func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions) (*wire.Qualification, error) {
 	out := &wire.Qualification{Redeemables: wire.QualifiedList{Object: "list", DataRef: wire.ListData, Data: []wire.Qualified{}},
 		TrackingID: q.trackingID(), StackingRules: StackingRules(q.project), Near: q.near()}
@@ -198,7 +198,7 @@ func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions
 			}
 			if err != nil || !ev.Applies() {
 				list.Total--
-				continue // used up since it was tried
+				continue // exhausted since its evaluation
 			}
 			if one.shown, err = q.render(one.Offer); err != nil {
 				return nil, core.AsWire(q.C, err)
@@ -226,15 +226,15 @@ func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions
 	return out, nil
 }
 
-// cursor names an offer by the instant of its creation, as clients know it. What is behind the
-// milliseconds tells offers of one instant apart.
+// cursor returns the offer's creation time, which clients expect. The sub-millisecond digits break
+// ties.
 func (o *Offer) cursor() string {
 	at := time.UnixMilli(o.created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.asked[0].ID))%999_999))
 	return at.Format("2006-01-02T15:04:05.000000000Z07:00")
 }
 
-// after finds the place behind the last offer of the page before. One that was used up since has its
-// place only where the order does not depend on what it takes off.
+// after returns the index after the cursor. An offer that no longer applies keeps its position only
+// when sorting by date.
 func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	cursor := o.StartingAfter
 	if cursor == "" {
@@ -256,7 +256,7 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	return 0, core.Field(q.C, wire.KeyInvalidPayload, "options.starting_after", "refers to an offer that no longer exists; start from the first page")
 }
 
-// near lists what the order would get if it cost more.
+// near lists the offers that a larger order would get.
 func (q *Qualification) near() (out []wire.NearRedeemable) {
 	var nearest []qualified
 	for _, one := range q.found {

@@ -16,7 +16,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// render shows the offer that was tried last.
 func (q *Qualification) render(o *Offer) (*wire.Qualified, error) {
 	out := q.describe(o)
 	order, err := q.ev.steps().Whole()
@@ -29,7 +28,7 @@ func (q *Qualification) render(o *Offer) (*wire.Qualified, error) {
 	return &out, nil
 }
 
-// describe says what an offer is, without what it does to an order.
+// describe renders an offer without its effect on the order.
 func (q *Qualification) describe(o *Offer) wire.Qualified {
 	out := wire.Qualified{ID: o.asked[0].ID, Object: o.asked[0].Object, CreatedAt: wire.Time(o.created), Metadata: MetadataOr(nil),
 		Assignments: wire.NoAssignments()}
@@ -57,14 +56,14 @@ func (q *Qualification) describe(o *Offer) wire.Qualified {
 	return out
 }
 
-// withOwn lists the rule of a tier or a code before those of its campaign: clients read the first.
+// withOwn lists a tier's or code's own rule before its campaign's, because clients read the first.
 func withOwn(own, campaign *wire.Assignments) *wire.Assignments {
 	own.Data = append(own.Data, campaign.Data...)
 	own.Total = int64(len(own.Data))
 	return own
 }
 
-// Candidates are the offers that the scenario looks at and the filters let through.
+// Candidates returns the offers that match the scenario and filters.
 func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error) {
 	var filter *promo.Filter
 	if len(o.Filters) > 0 && string(o.Filters) != "{}" {
@@ -104,15 +103,15 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error
 	return out, nil
 }
 
-// canGive reports a campaign that makes codes as they are needed, or has one that the customer
-// could get: on the customer's shard, as a publication would look for it.
+// canGive reports whether a campaign generates codes on demand or has a free one on the customer's
+// shard.
 func (q *Qualification) canGive(campaign uint32) bool {
 	c := q.View.Campaign(campaign)
 	if !q.Campaigns || c == nil || !MayJoin(q.C, q.project, c) {
 		return false
 	}
 	if who := core.AsShopper(q.C); c.Voucher.Type != wire.VoucherDiscount && (who == nil || !who.Entered) {
-		return false // a card is claimed on her own page, and is no offer for a cart
+		return false // cards are claimed only in the customer portal
 	}
 	home := q.customer.Home(q.E)
 	return c.Type == wire.CampaignAutoUpdate || q.E.CodesOf(c) > 0 && slices.ContainsFunc(q.E.core.Shards, func(g *core.ShardGroup) bool {
@@ -120,10 +119,10 @@ func (q *Qualification) canGive(campaign uint32) bool {
 	})
 }
 
-// offerFields are the fields that filters of a qualification may name.
+// offerFields are the filterable fields.
 var offerFields = [...]string{"campaign_id", "campaign_type", "category", "category_id", "code", "holder_role", "resource_id", "resource_type", "voucher_type"}
 
-// field is the JSON of a field for filters; nothing where there is none.
+// field returns a filter field as JSON, or nil.
 func (q *Qualification) field(o *Offer, name string) []byte {
 	var value string
 	c := q.View.Campaign(o.Campaign)
@@ -161,7 +160,7 @@ func (q *Qualification) field(o *Offer, name string) []byte {
 	return text
 }
 
-// roleOf is what the customer is to a code of his.
+// roleOf returns the customer's holder_role for a code.
 func (q *Qualification) roleOf(o *Offer) string {
 	var l shard.Look
 	switch o.Ref.Look(&l); {
@@ -173,7 +172,7 @@ func (q *Qualification) roleOf(o *Offer) string {
 	return wire.HolderOwner
 }
 
-// held are the codes that were given to the customer.
+// held returns the customer's codes.
 func (q *Qualification) held() ([]Offer, error) {
 	if q.customer.ID == (coupon.ID{}) || IsStranger(q.C) {
 		return nil, nil
@@ -192,7 +191,8 @@ func (q *Qualification) held() ([]Offer, error) {
 	})
 }
 
-// isSpent reports a code of which nothing is left. Money and points are of interest also on a card that has ended.
+// isSpent reports whether a code has no remaining value. Expired cards with money or points still
+// count.
 func (q *Qualification) isSpent(v *shard.CodeView) bool {
 	if v.IsGift {
 		return v.Balance == 0 && !v.InPoints()
@@ -201,8 +201,8 @@ func (q *Qualification) isSpent(v *shard.CodeView) bool {
 	return v.Limit != shard.Unlimited && v.Used >= v.Limit || q.Now >= v.Until || c != nil && c.End != 0 && q.Now >= c.End
 }
 
-// standalone are the discount codes without a campaign that nobody holds, where the project offers them as it offers
-// promotions. Whoever learns such a code can use it, so only those are told who may list codes.
+// standalone returns unowned discount codes without a campaign, if the project offers them. Knowing
+// such a code is enough to use it, so the caller must be allowed to list codes.
 func (q *Qualification) standalone() ([]Offer, error) {
 	if !q.tiers || !DefaultsOf(q.project).offersStandalone || core.AsShopper(q.C) != nil || !q.C.Caller.May(staff.Codes, staff.Read) {
 		return nil, nil
@@ -210,7 +210,7 @@ func (q *Qualification) standalone() ([]Offer, error) {
 	return q.newest(views.CodeQuery{Standalone: true, Limit: walletMax}, func(v *shard.CodeView) bool { return !v.IsGift && v.Holder == coupon.ID{} })
 }
 
-// newest are those that are wanted among the newest codes of a list.
+// newest returns the newest codes of a list that match wanted.
 func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView) bool) (out []Offer, err error) {
 	list.Project, list.Descending = q.project.Ordinal, true
 	page, err := q.E.Views.Codes(list)

@@ -8,17 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// The key of a request belongs to the first code that it names (P3). Where several
-// are named that is the name and not the code: with PARTIAL the first one need not exist,
-// and may come into being between an attempt and its retry, which must look in the same
-// place. So what is found here follows from the request alone.
+// An idempotency key is anchored to the request's first code (P3). With several codes the anchor is
+// its text: under PARTIAL that code may be created between an attempt and its retry, which must
+// look in the same place. The anchor therefore depends only on the request.
 
-// anchor is what the key of a request belongs to.
+// anchor locates the receipt of an idempotency key.
 type anchor struct {
-	part     *redeemable // the first one that a code can have the name of; nil for none
-	slot     uint16      // where the name lives
-	name     uint64      // 0 when one code is asked for: then it is the code itself
-	unissued bool        // the name is no code's
+	part     *redeemable // the first with valid text, or nil
+	slot     uint16      // of name
+	name     uint64      // 0 for a single code, which is its own anchor
+	unissued bool        // name does not belong to a code
 	err      error       // a failed read of the archive, which leaves slot unknown
 }
 
@@ -42,7 +41,7 @@ func (ld *loader) findAnchor() {
 		}
 		q := &p.Ref.Query
 		ld.anchor = anchor{part: p, slot: q.Hash.Slot(), name: shard.NameOf(q.Hash)}
-		if q.ByPlace { // named by its id, which nobody has before there is the code
+		if q.ByPlace { // an ID cannot precede its code
 			ld.anchor.slot, ld.anchor.name = q.Slot, shard.NameOf(coupon.Hash{Lo: uint64(q.Ordinal)})
 		}
 		if len(ld.Codes) == 1 {
@@ -52,7 +51,7 @@ func (ld *loader) findAnchor() {
 	}
 }
 
-// anchorIn is for a key that belongs to a name which is no code's. It lives in the log of the codes.
+// anchorIn anchors a key to a name that is not a code's, on the codes' shard.
 func (e *Offers) anchorIn(g *core.ShardGroup, name, key coupon.Hash) anchor {
 	a := anchor{slot: name.Slot(), name: shard.NameOf(name), unissued: true}
 	if e.core.ShardOf(a.slot) != g {
@@ -62,7 +61,7 @@ func (e *Offers) anchorIn(g *core.ShardGroup, name, key coupon.Hash) anchor {
 	return a
 }
 
-// ordinal is that of the code that has the name, as far as the last look has seen.
+// ordinal returns the anchor code's ordinal as of the last load.
 func (a *anchor) ordinal() uint32 {
 	if a.unissued {
 		return shard.NoCode
@@ -73,7 +72,6 @@ func (a *anchor) ordinal() uint32 {
 	return shard.NoCode
 }
 
-// prepareQueries says what the looks at the codes ask for.
 func (ld *loader) prepareQueries() {
 	ld.session = ld.sessionSaid()
 	ld.queryCodes()
@@ -84,15 +82,14 @@ func (ld *loader) queryCodes() {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
 		q := &p.Ref.Query
-		// Also where the key does not belong: codes that come in another order are another
-		// request, and must not be used a second time under it.
+		// Check every code, so that reordering them under the same key conflicts instead of
+		// redeeming again.
 		q.Kind, q.Key, q.Session = shard.KindRedeem, ld.id.Key, ld.session.name
 		ld.expectOrder(q)
 	}
 }
 
-// readReceipt looks for what the key was answered with: several codes, or another request
-// that it was used for with the same code.
+// readReceipt looks up the key's receipt at the anchor, then at each code.
 func (ld *loader) readReceipt() {
 	ld.receipt = nil
 	a := &ld.anchor
@@ -107,7 +104,7 @@ func (ld *loader) readReceipt() {
 	}
 }
 
-// findReceipt takes what any of the codes was redeemed with for this order of the shop.
+// findReceipt takes the first receipt found at any code.
 func (ld *loader) findReceipt() {
 	for i := range ld.Codes {
 		if l := ld.Codes[i].Look; l.HasReceipt {
@@ -117,7 +114,7 @@ func (ld *loader) findReceipt() {
 	}
 }
 
-// lookBack looks in the history for the same.
+// lookBack extends the receipt search to archived and replaced redemptions, and to spent points.
 func (ld *loader) lookBack(ctx context.Context) error {
 	if err := ld.readArchivedReceipt(); err != nil {
 		return HistoryError(ld.C, err)

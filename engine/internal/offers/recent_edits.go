@@ -12,52 +12,50 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Programs read an object once, and save it several times. Their own first save makes their copy
-// older than the object. So the engine remembers the newest changes, and lets a copy through where
-// nobody else changed the object since the copy was read, and where the copy has all that was changed
-// since: otherwise somebody else who has the same key may have made it.
+// Clients often read an object once and save it several times, so their first save makes their own
+// copy stale. The engine tracks recent edits and accepts such a copy if only the same API key has
+// changed the object since, and the copy includes those changes. The latter guards against clients
+// that share a key.
 //
-// A change that is not remembered any more, after a start for example, is somebody else's: the
-// program reads the object again.
+// An untracked edit, such as one before a restart, counts as foreign, and the client must read the
+// object again.
 
 const (
-	// recentEditsMax is how many changes are remembered: what people and programs have in work.
+	// recentEditsMax bounds the tracked edits.
 	recentEditsMax = 4096
-	// recentEditBytesMax bounds what is remembered of each: 8 MiB at most. Usual terms take 300 bytes.
+	// recentEditBytesMax bounds each edit, for 8 MiB in total. Typical terms take 300 bytes.
 	recentEditBytesMax = 2 << 10
 )
 
-// Edit is one update of an object on its way.
+// Edit describes an in-flight update for the stale copy check.
 type Edit struct {
 	Kind, ID string
-	Updated  wire.Time // of the object before it; 0: it was never changed
-	Was      any       // what decided before it
-	// moves: one value follows the other, as the states of an order do.
+	Updated  wire.Time // before this edit; 0 if never updated
+	Was      any       // the guarded fields before this edit
+	// moves is set if values progress, like an order's status.
 	moves bool
-	// since returns what decided when a copy was read. Default: what the engine remembers.
+	// since returns the guarded fields at the time of a copy. It defaults to recentEdits.
 	since func(copied wire.Time) (was []byte, own bool, err error)
 }
 
-// recentEdit is a change that was made.
 type recentEdit struct {
-	project, by   uint32 // by: the access key
+	project, by   uint32 // by is the API key
 	kind, id      string
 	before, after wire.Time // updated_at
 	was           []byte
 }
 
-// recentEdits are the newest changes.
 type recentEdits struct {
 	mu   sync.Mutex
 	ring []recentEdit // guarded by mu
-	next int          // where the oldest is, once the ring is full; guarded by mu
+	next int          // oldest entry once full; guarded by mu
 }
 
-// Note remembers a change that was made, after which the object says that it was updated then.
+// Note tracks a committed edit and the object's new update time.
 func (s *recentEdits) Note(c *core.Call, of *Edit, updated wire.Time) {
 	was, err := json.Marshal(of.Was)
 	if err != nil || len(was) > recentEditBytesMax || updated == of.Updated {
-		return // a later copy is refused, which is always right
+		return // safe: a stale copy is then rejected
 	}
 	change := recentEdit{c.Caller.Project, c.Caller.Key, of.Kind, of.ID, of.Updated, updated, was}
 	s.mu.Lock()
@@ -70,13 +68,13 @@ func (s *recentEdits) Note(c *core.Call, of *Edit, updated wire.Time) {
 	s.next = (s.next + 1) % recentEditsMax
 }
 
-// since returns what decided when the object said that it was updated at copied. False: somebody
-// else changed it since, or it is not known who did.
+// since returns the guarded fields as of copied. It returns false if another or an unknown key has
+// changed the object since.
 func (s *recentEdits) since(c *core.Call, of *Edit, copied wire.Time) (was []byte, own bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	at := of.Updated
-	for i := range s.ring { // the newest first
+	for i := range s.ring { // newest first
 		ch := &s.ring[(s.next+len(s.ring)-1-i)%len(s.ring)]
 		if ch.after != at || ch.id != of.ID || ch.kind != of.Kind || ch.project != c.Caller.Project {
 			continue
@@ -91,9 +89,8 @@ func (s *recentEdits) since(c *core.Call, of *Edit, copied wire.Time) (was []byt
 	return nil, false
 }
 
-// GuardCopy refuses an update that is an older copy of an object, and would put it back to that or
-// change what somebody else has changed. next is what decides after it. A copy may change what
-// only describes the object.
+// GuardCopy rejects an update from a stale copy that would revert or overwrite later changes. next
+// holds the guarded fields after the update; descriptive fields may always change.
 func (e *Offers) GuardCopy(c *core.Call, s *Edit, copied *wire.Copied, next any) error {
 	if !copied.UpdatedAt.Set && !copied.CreatedAt.Set || copied.UpdatedAt.Or(0) >= s.Updated {
 		return nil
@@ -122,8 +119,8 @@ func (e *Offers) GuardCopy(c *core.Call, s *Edit, copied *wire.Copied, next any)
 	return outdated(c, s.Kind, s.Updated)
 }
 
-// undoes reports whether next has anything that was changed since, and has it as it was; or in any
-// other way, unless the object moves on. All three are JSON.
+// undoes reports whether next overwrites a value that changed between was and now. If moves is set,
+// only reverting it counts. All three are JSON.
 func undoes(was, now, next []byte, moves bool) bool {
 	old, is, becomes := leavesOf(was), leavesOf(now), leavesOf(next)
 	for _, all := range [...]map[string]string{old, is} {
@@ -136,7 +133,7 @@ func undoes(was, now, next []byte, moves bool) bool {
 	return false
 }
 
-// leavesOf are the single values of a JSON text by their paths.
+// leavesOf maps the paths of a JSON text to its scalar values.
 func leavesOf(text []byte) map[string]string {
 	leaves := map[string]string{}
 	var walk func(path string, b []byte)
@@ -160,7 +157,6 @@ func leavesOf(text []byte) map[string]string {
 	return leaves
 }
 
-// discountSaid is a stored discount field by field.
 func discountSaid(stored []byte) any {
 	if d, _, err := promo.DecodeDiscount(stored); err == nil && len(stored) > 0 {
 		return d.Shown()

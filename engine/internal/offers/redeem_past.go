@@ -12,12 +12,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shop that moves here brings along what its codes were redeemed for before (shard/apply_past.go). The steps are those of
-// redeem.go. But nothing is evaluated: the request says what was taken off, and no rule, end or limit refuses what has
-// happened. It counts for its customer. What a card has paid by the shop's word can be given back to it, so who says that
-// gives money.
+// Importing a past redemption follows the normal stages but evaluates nothing: the request states
+// the amount, and no rule, expiration or limit declines it. It counts toward the customer's limits.
+// An imported card payment can be refunded, so importing one grants value.
 
-// mayTellPast refuses a request that cannot write history, or that is no history.
+// mayTellPast authorizes and validates the import of a past redemption.
 func (ld *loader) mayTellPast() error {
 	c := ld.C
 	switch {
@@ -72,7 +71,7 @@ func (ev *Evaluation) tellPast(p *part) error {
 	return ev.discountPast(p)
 }
 
-// discountPast takes off the order what the shop says that the code has.
+// discountPast applies the discount that the request states.
 func (ev *Evaluation) discountPast(p *part) error {
 	if !ev.cart.has {
 		return nil
@@ -93,16 +92,17 @@ func (ev *Evaluation) discountPast(p *part) error {
 	return nil
 }
 
-// pastDiscount stands for terms of which nothing is known but what they took off. One that took nothing still needs
-// an amount: a discount without one cannot be read again.
+// pastDiscount returns a fixed amount that substitutes for unknown terms. It is at least 1, because
+// zero cannot be decoded.
 func (ev *Evaluation) pastDiscount(off int64) *promo.Discount {
 	var goods promo.Goods
 	ev.stack.Goods(&goods, nil)
-	ofGoods := EvaluationOf(ev.project) >= wire.EvaluationOfGoods && off <= goods.Left // else it was off the shipping, too
+	// otherwise it covered shipping too
+	ofGoods := EvaluationOf(ev.project) >= wire.EvaluationOfGoods && off <= goods.Left
 	return &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1), OfGoods: ofGoods}
 }
 
-// paidPast notes what the card has paid, by the word of who may give money.
+// paidPast records an imported card payment, which requires the balances permission.
 func (ev *Evaluation) paidPast(p *part) error {
 	v, field, paid := &p.Look.View, "gift.credits", p.asked.Gift.Credits.Or(0)
 	if v.InPoints() {
@@ -123,12 +123,12 @@ func (ev *Evaluation) paidPast(p *part) error {
 		return core.Field(ev.C, wire.KeyInvalidPayload, field, "exceeds the order total")
 	}
 	p.use.Gift, p.use.GiftMax, p.use.GiftAsked = paid, paid, paid
-	p.reward = nil // it was given then
+	p.reward = nil // already delivered
 	return nil
 }
 
-// countPast finds the limits of persons that count the redemption: of all time, and of a day, week or month that has not
-// passed.
+// countPast selects the per-person usage limits that count the import: lifetime ones, and those
+// whose period is still open.
 func (ev *Evaluation) countPast(p *part) []shard.Take {
 	limits, takes := p.limits[:0], p.takes[:0]
 	for i, l := range p.limits {
@@ -143,7 +143,7 @@ func (ev *Evaluation) countPast(p *part) []shard.Take {
 	return takes
 }
 
-// countsAt is the instant in whose day, week or month the redemption counts.
+// countsAt returns the time that selects the periods of limits.
 func (in *input) countsAt() int64 {
 	if in.req.Past && in.req.CreatedAt != 0 {
 		return int64(in.req.CreatedAt)
@@ -151,7 +151,6 @@ func (in *input) countsAt() int64 {
 	return in.Now
 }
 
-// withPast marks the details of a redemption of the past.
 func (in *input) withPast(details []byte) []byte {
 	if !in.req.Past {
 		return details
@@ -159,7 +158,7 @@ func (in *input) withPast(details []byte) []byte {
 	return shard.AppendPast(details, int64(in.req.CreatedAt))
 }
 
-// IsPast reports an order from before the shop moved here, whatever was redeemed on it since.
+// IsPast reports whether the order was imported, regardless of later redemptions.
 func (o *ShopOrder) IsPast() bool {
 	if o.Sale != nil {
 		return o.Sale.IsPast()

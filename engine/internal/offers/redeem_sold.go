@@ -13,14 +13,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shop sells on while Scrip is away, and says afterwards what each code gave. The steps, the checks and the command are those of
-// any redemption in the mode PARTIAL, so nothing is redeemed beyond a limit (P2). Three things differ: a discount takes off what
-// was given, a card pays what is on it if that is less, and what is left out goes into a list (beyond_limit.go).
+// An offline sale is made while Scrip is unavailable and reported later. It is redeemed in PARTIAL
+// mode, so no limit is exceeded (P2). There are three differences: a discount deducts the reported
+// amount, a card pays up to its balance, and the excess is recorded for review.
 
-// soldSince is the version of the log whose nodes know that list.
+// soldSince is the first log version that supports the over-limit list.
 const soldSince = 3
 
-// redeemSold is Redeem for such a sale.
+// redeemSold is Redeem for an offline sale.
 func (e *Offers) redeemSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	again, err := e.tellSold(ctx, c, req, out, true)
 	if again {
@@ -32,18 +32,19 @@ func (e *Offers) redeemSold(ctx context.Context, c *core.Call, req *wire.RedeemR
 	return err
 }
 
-// releaseSold lets go what the cart has reserved of codes that went beyond: there is no redemption that ends its session.
+// releaseSold ends the session of a sale that redeemed nothing.
 func (e *Offers) releaseSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest) error {
 	if req.Session == nil || req.Session.Key == "" {
 		return nil
 	}
 	own := *c
-	own.Key = "" // of the sale
+	own.Key = "" // the key belongs to the sale
 	return e.EndSession(ctx, own, req.Session.Key)
 }
 
-// tellSold redeems what can be, and lists the rest. again: nothing was redeemed, and the list has new entries. The same request may
-// have redeemed at the same time without seeing them, which a second look finds.
+// tellSold redeems what it can and records the rest. again is set if it redeemed nothing and added
+// entries: a concurrent duplicate may have redeemed without seeing them, which a second call
+// detects.
 func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, first bool) (again bool, err error) {
 	r := e.NewRedemption(c, req)
 	defer r.Release()
@@ -52,7 +53,7 @@ func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemReq
 		err = r.finish(nil, &reply, err, out)
 	} else {
 		if first {
-			_ = r.failed(r.declineError(&reply, nil)) // it is counted, and the caller gets no error
+			_ = r.failed(r.declineError(&reply, nil)) // counted, but not returned to the caller
 		}
 		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
 		out.Inapplicable, out.Skipped, err = r.E.leftOutOf(c, &shard.Record{Details: r.ev.appendLeftOut(nil)})
@@ -65,7 +66,7 @@ func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemReq
 	return added && err == nil && len(out.Redemptions) == 0, err
 }
 
-// runSold decides it. A refusal in the reply without an error says that no code could be redeemed.
+// runSold decides the sale. A declined reply with a nil error means that no code was redeemed.
 func (r *Redemption) runSold(ctx context.Context) (reply shard.Reply, err error) {
 	if err := r.Begin(ctx); err != nil {
 		return reply, err
@@ -73,7 +74,7 @@ func (r *Redemption) runSold(ctx context.Context) (reply shard.Reply, err error)
 	if err := r.E.core.VersionFor(ctx, soldSince); err != nil {
 		return reply, core.Replication(r.C, err)
 	}
-	if err := r.prove(ctx); err != nil { // the list is as new as the request
+	if err := r.prove(ctx); err != nil { // makes the over-limit list current
 		return reply, err
 	}
 	reply, err = r.run(ctx, r)
@@ -85,7 +86,7 @@ func (r *Redemption) runSold(ctx context.Context) (reply shard.Reply, err error)
 	return reply, r.declineError(&reply, err)
 }
 
-// mayChangeSold is asked before a change may get the answer of an earlier one.
+// mayChangeSold authorizes an offline order change. It must precede replay.
 func (e *Offers) mayChangeSold(ctx context.Context, c *core.Call, req *wire.OrderChange) error {
 	switch {
 	case !req.Sold:
@@ -115,7 +116,7 @@ func errSoldIsNoQuestion(c *core.Call) error {
 	return core.Field(c, wire.KeyNotSupported, "sold", "A completed sale cannot be validated or dry-run. Omit sold to test a redemption")
 }
 
-// checkSold refuses a request that may not say that it is sold, or does not say what was given.
+// checkSold authorizes an offline sale and validates its amounts.
 func (ld *loader) checkSold() error {
 	c, req := ld.C, ld.req
 	if !req.Sold {
@@ -143,7 +144,7 @@ func (ld *loader) checkSold() error {
 	return nil
 }
 
-// checkGiven is about one code of a sale, whose order has so many lines. field is its path.
+// checkGiven validates the reported amounts of one code. field is its path.
 func checkGiven(c *core.Call, field string, one *wire.Redeemable, lines int) error {
 	given := one.Given
 	switch {
@@ -171,7 +172,7 @@ func checkGiven(c *core.Call, field string, one *wire.Redeemable, lines int) err
 	return nil
 }
 
-// givenFor is what the shop says that a code took off, or a card paid.
+// givenFor returns the reported discount or card payment.
 func givenFor(one *wire.Redeemable) int64 {
 	if credits, ok := one.Gift.Credits.Get(); ok {
 		return credits
@@ -179,7 +180,7 @@ func givenFor(one *wire.Redeemable) int64 {
 	return one.Given.Amount
 }
 
-// asGiven puts what the shop gave in the place of what the discount of the code would take off.
+// asGiven replaces the computed discount with the reported one.
 func (ev *Evaluation) asGiven(p *part) coupon.Outcome {
 	var lines []int64
 	if p.asked.Given != nil {
@@ -191,19 +192,19 @@ func (ev *Evaluation) asGiven(p *part) coupon.Outcome {
 	return coupon.OK
 }
 
-// misfit says which code gave more than there was.
+// misfit describes a reported amount that exceeds the order.
 func (ev *Evaluation) misfit(p *part) (field, details string) {
 	return ev.place(p.index) + ".given", "The amount exceeds what the preceding codes leave of the order, an item, or the unitemized remainder"
 }
 
-// soldCredits are asked of a card: what it paid in the shop, or all that is on it. An empty one is refused.
+// soldCredits returns the reported payment, capped at the balance. An empty card is declined.
 func (p *part) soldCredits() int64 {
 	given := givenFor(p.asked)
 	return min(given, cmp.Or(p.Look.View.Balance, given))
 }
 
-// stopsSale returns what refuses the sale as a whole, and of which code: the order is over or makes no sense, or reservations
-// of others are in the way, which are used or end before long. nil for nothing.
+// stopsSale returns the check and code that decline the whole sale, or nil. That is a cancelled or
+// invalid order, or another session's reservation, which will end soon.
 func (ev *Evaluation) stopsSale() (*shard.Check, *part) {
 	switch {
 	case ev.priced != coupon.OK:
@@ -221,8 +222,9 @@ func (ev *Evaluation) stopsSale() (*shard.Check, *part) {
 	return nil, nil
 }
 
-// keepBeyond refuses again what the list has for this order, though the code may be free by now: the merchant has been told, and
-// may have dealt with it. Points are refused, too: the request does not say how many.
+// keepBeyond declines codes that already have an over-limit entry for this order, even if they are
+// available again, since the merchant may have resolved it. It also declines loyalty cards, for
+// which the sale states no points.
 func (ev *Evaluation) keepBeyond() {
 	if !ev.req.Sold {
 		return
@@ -231,7 +233,7 @@ func (ev *Evaluation) keepBeyond() {
 		p := &ev.Parts[i]
 		why, known := coupon.RedemptionRules, p.there && p.Look.View.InPoints()
 		if d, ok := ev.E.findBeyond(ev.View, ev.project, ev.req.Order.SourceID, p.asked); ok && p.was == nil {
-			entry, _ := beyondOf(d) // one that a later version wrote is there all the same
+			entry, _ := beyondOf(d) // an unreadable entry still counts
 			if outcome, refused := coupon.RefusalOf(entry.Key); refused {
 				why = outcome
 			}

@@ -41,13 +41,13 @@ type redeemable struct {
 type redeemableBuffers struct {
 	Look     *shard.Look
 	windows  []window // schedules, all of which must be open
-	limits   []*limit // parallel to takes and meters
+	limits   []*limit // parallel to the next two slices
 	takes    []shard.Take
 	meters   []shard.MeterView
 	reserved []reservedTake // limits that the session reserved in an earlier period
 }
 
-// findFacts fills facts and campaign, and reports whether there is a code to evaluate.
+// findFacts sets facts and campaign, and reports whether the code can be evaluated.
 func (p *redeemable) findFacts(ld *loader) bool {
 	v := &p.Look.View
 	p.facts = shard.AllowAll()
@@ -63,7 +63,7 @@ func (p *redeemable) findFacts(ld *loader) bool {
 			p.campaign = ld.assume.Campaign
 		}
 		if p.campaign == nil || p.campaign.Deleted != 0 {
-			v.Deleted = true // its codes do not exist any more
+			v.Deleted = true // deleted with its campaign
 			return false
 		}
 		p.campaignFacts(ld)
@@ -72,7 +72,7 @@ func (p *redeemable) findFacts(ld *loader) bool {
 		}
 	}
 	if v.Holder != (coupon.ID{}) && p.Ref.imagined == nil && !mayHold(ld.C, v.Holder) {
-		v.Holder = nobody // the page has only claimed who its customer is
+		v.Holder = nobody // the customer is not authenticated
 	}
 	if p.isTier() && !p.findTier(ld) {
 		v.Deleted = true
@@ -87,7 +87,7 @@ func (p *redeemable) findFacts(ld *loader) bool {
 
 func (p *redeemable) campaignFacts(ld *loader) {
 	c := p.campaign
-	p.facts.CampaignOff = !c.Active && !(c.Draft && ld.assume.Simulation) // a draft may be tried out
+	p.facts.CampaignOff = !c.Active && !(c.Draft && ld.assume.Simulation) // drafts can be simulated
 	if c.Start != 0 {
 		p.facts.CampaignFrom, p.from = c.Start, c.Start
 	}
@@ -100,20 +100,19 @@ func (p *redeemable) campaignFacts(ld *loader) {
 	}
 }
 
-// basis is what of the code's own record the evaluation rests on, if anything.
+// basis returns the parts and version of the code's record that the evaluation depends on.
 func (p *redeemable) basis(defaults Defaults) (mask, version uint32) {
 	v := &p.Look.View
 	if p.campaign != nil && p.campaign.Voucher.HolderOnly {
-		// The shard lets a code without a holder pass; that this one has one was seen in
-		// this version of it.
+		// The shard accepts a code without an owner, so pin the version that had one.
 		return basisHolder, v.Version
 	}
 	if defaults.open {
 		mask = shard.BasisOpen
 	}
 	switch {
-	case defaults.open && v.Holder != (coupon.ID{}) && len(p.rules) > 0, // a rule may have asked who has it
-		p.reward != nil && p.reward.byBalance && p.lent == nil: // points that are lent change the card before it is used
+	case defaults.open && v.Holder != (coupon.ID{}) && len(p.rules) > 0, // a rule may depend on the owner
+		p.reward != nil && p.reward.byBalance && p.lent == nil: // a transfer of pooled points would change the version
 		return mask | basisHolder, v.Version
 	case v.Terms != 0:
 		return mask | shard.BasisTerms, v.Terms
@@ -121,14 +120,13 @@ func (p *redeemable) basis(defaults Defaults) (mask, version uint32) {
 	return mask, 0
 }
 
-// basisHolder names what an evaluation read of a code that may change: its holder, or its balance.
+// basisHolder marks a dependency on a code's owner or balance.
 const basisHolder = 1
 
-// nobody holds a holder-only code that was not given to anyone yet: no customer
-// equals it.
+// nobody owns an owner-only code that is not assigned yet. It matches no customer.
 var nobody = coupon.ID{Slot: coupon.Slots, Seq: 1}
 
-// category is the code's own, or that of its campaign.
+// category returns the tier's or code's category, or else the campaign's.
 func (p *redeemable) category() string {
 	if p.promotion != nil && p.promotion.Category != "" {
 		return p.promotion.Category

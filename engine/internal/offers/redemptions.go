@@ -12,12 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Lists come from the views and say which instant they stand at. A list of one
-// code waits for the view to have seen everything that was acknowledged before
-// the call, so it is linearizable.
+// Lists come from the views and report their as-of time. The list of a single code waits for all
+// acknowledged writes and is linearizable.
 
-// Redemptions lists redemptions by what the query filters. Rollbacks are in the list of
-// their code, and here if the query asks for them.
+// Redemptions lists matching redemptions and, on request, rollbacks.
 func (e *Offers) Redemptions(ctx context.Context, c core.Call, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -29,7 +27,8 @@ func (e *Offers) Redemptions(ctx context.Context, c core.Call, q RedemptionQuery
 		if q.Status != "" {
 			return nil, core.Field(&c, wire.KeyInvalidQueryParams, "status", "cannot be combined with with_rollbacks")
 		}
-		if err := e.AwaitViews(ctx); err != nil { // it explains orders and costs, which wait, too
+		// consistent with orders and cost reports, which wait too
+		if err := e.AwaitViews(ctx); err != nil {
 			return nil, ViewError(&c, err)
 		}
 		lq.Kind = views.RedemptionsAndRollbacks
@@ -54,8 +53,7 @@ func (e *Offers) Redemptions(ctx context.Context, c core.Call, q RedemptionQuery
 	return ListRecords(e, &c, &lq, q.Page, RedemptionShape(wire.ListRedemptions), w, e.addEntry(&c))
 }
 
-// FilterRedemptions resolves the names in a query; false when one of them names
-// nothing, and so nothing can match.
+// FilterRedemptions resolves the references in q. It returns false if nothing can match.
 func (e *Offers) FilterRedemptions(v catalog.View, p *catalog.Project, q *RedemptionQuery, lq *views.ListQuery) bool {
 	switch q.Status {
 	case "":
@@ -107,9 +105,8 @@ func (e *Offers) VoucherRedemptions(ctx context.Context, c core.Call, code strin
 	return out, nil
 }
 
-// listOfCode lists records of one code, linearizably: the view has first to see
-// what was acknowledged before the call, so the answer needs no AsOf. It returns
-// the code as it was found.
+// listOfCode lists a code's records and returns the code. The read is linearizable, so the list has
+// no AsOf.
 func listOfCode[T any](ctx context.Context, e *Offers, c *core.Call, code string, kind views.ListKind, p Page, s *Shape,
 	show func(*core.ShardGroup, *shard.Record) (*T, error),
 ) (*wire.List[T], *shard.Look, error) {
@@ -136,12 +133,11 @@ func listOfCode[T any](ctx context.Context, e *Offers, c *core.Call, code string
 	return out, l, nil
 }
 
-// addEntry renders a record for a list of redemptions and rollbacks.
 func (e *Offers) addEntry(c *core.Call) func(*core.ShardGroup, *shard.Record) (*wire.RedemptionEntry, error) {
 	return func(g *core.ShardGroup, rec *shard.Record) (*wire.RedemptionEntry, error) { return e.entry(c, g, rec) }
 }
 
-// BeginList is what every list asks first.
+// BeginList authorizes a list request and returns its catalog view and project.
 func (e *Offers) BeginList(ctx context.Context, c *core.Call) (catalog.View, *catalog.Project, error) {
 	v := e.core.Catalog.View()
 	if err := e.core.Admit(ctx, c, core.RoleViewer); err != nil {
@@ -155,13 +151,13 @@ func (e *Offers) BeginList(ctx context.Context, c *core.Call) (catalog.View, *ca
 
 func EmptyList[T any](ref string) *wire.List[T] { return &wire.List[T]{DataRef: ref, Data: []T{}} }
 
-// ListRecords asks the views for a page, and shows each record; nil is left out. w is of the
-// filters of the page.
+// ListRecords reads a page from the views and renders each record, skipping nil results. w holds
+// the page's filters.
 func ListRecords[T any](e *Offers, c *core.Call, q *views.ListQuery, p Page, s *Shape, w *wanted, show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
 	return listNamed(e, c, q, p, s, w, nil, show)
 }
 
-// listNamed is ListRecords for objects that a text may name.
+// listNamed is ListRecords with exact matches first.
 func listNamed[T any](e *Offers, c *core.Call, q *views.ListQuery, p Page, s *Shape, w *wanted, by byText[T], show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
 	read := func() (found []Entry[T], info views.PageInfo, err error) {
 		page, err := e.Views.List(*q)
@@ -219,7 +215,7 @@ func fillPage[T any](e *Offers, out *wire.List[T], p *views.PageInfo, kind curso
 	}
 }
 
-// startOf reads where a page begins.
+// startOf returns a page's start position or offset.
 func (e *Offers) startOf(c *core.Call, p Page, kind cursorKind) (after views.Position, offset int64, err error) {
 	if p.Cursor == "" {
 		return after, int64(max(p.Number-1, 0)) * int64(SizeOf(p)), nil
@@ -235,8 +231,7 @@ func (e *Offers) startOf(c *core.Call, p Page, kind cursorKind) (after views.Pos
 	return after, 0, nil
 }
 
-// descending reads the order of a list: by creation, the newest first unless the
-// caller says otherwise.
+// descending parses a sort order. The default is newest first.
 func descending(c *core.Call, order string) (bool, error) {
 	switch order {
 	case "", "-created_at":

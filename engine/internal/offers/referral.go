@@ -11,10 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A referral program is a campaign whose codes are redeemed by everybody but the customer who
-// has them. The shard refuses that one (checkHolder); the rewards come from loyalty/referrals.go.
+// A referral code can be redeemed by any customer except its owner, which the shard enforces.
+// Package loyalty grants the rewards.
 
-// compileReferral checks what a campaign says of referrals. Nil is for other campaigns.
+// compileReferral validates and encodes a referral program. It returns nil for other campaigns.
 func (e *Offers) compileReferral(c *core.Call, p *catalog.Project, req *wire.CampaignCreate) (json.RawMessage, error) {
 	program := req.ReferralProgram
 	if req.CampaignType != wire.CampaignReferralProgram {
@@ -43,16 +43,16 @@ func (e *Offers) compileReferral(c *core.Call, p *catalog.Project, req *wire.Cam
 	return text, nil
 }
 
-// referralContent is what the catalog keeps of a program.
+// referralContent is a stored referral program.
 type referralContent struct {
 	wire.ReferralProgram
-	// Mailbox: who gets mail in the mailbox of a referrer is the referrer, whatever the project says of customers. A
-	// program from before there was such a rule goes on without it.
+	// Mailbox treats any address of the referrer's mailbox as the referrer, regardless of
+	// email_identity. Older programs do not set it.
 	Mailbox bool `json:"mailbox,omitempty"`
 }
 
-// refersItself reports that the request comes from the mailbox of the referrer whose code it is. Who is the same customer
-// anyway the shard knows.
+// refersItself reports whether the customer shares the referrer's mailbox. The shard checks for the
+// same customer.
 func (ev *Evaluation) refersItself(p *part) bool {
 	v := &p.Look.View
 	if !v.Referral || v.Holder == (coupon.ID{}) {
@@ -62,7 +62,8 @@ func (ev *Evaluation) refersItself(p *part) bool {
 	return who != nil && ev.E.hasMailbox(p.campaign, v.Holder, who.said.Email)
 }
 
-// IsReferrer reports whether a customer, who may come into being with an address, is the one who has a referral code.
+// IsReferrer reports whether a customer, or a new one with that email address, owns the referral
+// code.
 func (e *Offers) IsReferrer(v *shard.CodeView, who coupon.ID, email string) bool {
 	if e.IsOnePerson(who, v.Holder) {
 		return true
@@ -74,7 +75,7 @@ func (e *Offers) IsReferrer(v *shard.CodeView, who coupon.ID, email string) bool
 	return e.hasMailbox(e.core.Catalog.View().Campaign(v.Campaign), v.Holder, email)
 }
 
-// hasMailbox reports whether an address leads to the mailbox of the referrer who has a code of the campaign.
+// hasMailbox reports whether email belongs to the referrer's mailbox.
 func (e *Offers) hasMailbox(campaign *catalog.Campaign, referrer coupon.ID, email string) bool {
 	var program referralContent
 	mailbox := coupon.EmailName(email, true)
@@ -86,7 +87,7 @@ func (e *Offers) hasMailbox(campaign *catalog.Campaign, referrer coupon.ID, emai
 	return e.profileOf(campaign.Project, referrer, &v, &c) && mailbox == coupon.EmailName(c.Email, true)
 }
 
-// compileProgram checks by what a referral succeeds, and what there is for it.
+// compileProgram validates the conversion event and rewards.
 func (e *Offers) compileProgram(c *core.Call, p *catalog.Project, w *wire.ReferralProgram) (kept wire.ReferralProgram, err error) {
 	kept.ConversionEventType = cmp.Or(w.ConversionEventType, wire.EventRedemption)
 	switch byEvent := kept.ConversionEventType == wire.EventOfCustomEvent; {
@@ -142,7 +143,7 @@ func (e *Offers) compileRefereeReward(c *core.Call, p *catalog.Project, w *wire.
 	}
 }
 
-// campaignOfReward finds a campaign that always has a code for whoever is to be rewarded.
+// campaignOfReward finds a reward campaign, which must generate codes on demand.
 func (e *Offers) campaignOfReward(c *core.Call, p *catalog.Project, ref, field string) (*catalog.Campaign, error) {
 	reward, ok := e.core.Catalog.View().CampaignByRef(p.Ordinal, ref)
 	switch {
@@ -154,7 +155,7 @@ func (e *Offers) campaignOfReward(c *core.Call, p *catalog.Project, ref, field s
 	return reward, nil
 }
 
-// ReferralShown is the referral program of a campaign in the words of the API; nil for none.
+// ReferralShown returns a campaign's referral program, or nil.
 func ReferralShown(c *catalog.Campaign) *wire.ReferralProgram {
 	out := new(wire.ReferralProgram)
 	if c == nil || len(c.Referral) == 0 || json.Unmarshal(c.Referral, out) != nil {
@@ -163,7 +164,7 @@ func ReferralShown(c *catalog.Campaign) *wire.ReferralProgram {
 	return out
 }
 
-// SucceedsBy reports whether an event of somebody who was invited makes the referral succeed.
+// SucceedsBy reports whether a referred customer's event completes the referral.
 func SucceedsBy(program *wire.ReferralProgram, event string) bool {
 	return program != nil && program.CustomEvent != nil && program.CustomEvent.Name == event
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Referral codes have two implicit limits. The shard meters them like a campaign's own, so they
-// hold across concurrent requests, reservations and merged customers, and a rollback frees them.
+// Referral codes have two implicit limits. The shard counts them like a campaign's own, so they
+// apply across concurrent requests, reservations and merged customers, and a rollback frees them.
 
 // referralsPerOrder allows one referral code on an order, across all programs.
 func referralsPerOrder() *catalog.Limit {
@@ -21,7 +21,7 @@ const secondReferral = "An order accepts only one referral code"
 
 // addReferralLimits adds the implicit limits of a referral code after all others.
 func (ld *loader) addReferralLimits(p *redeemable) {
-	if len(ld.E.core.Shards) > 1 { // meters do not span logs
+	if len(ld.E.core.Shards) > 1 { // counters do not span shards
 		return
 	}
 	// A friend can collect any number of codes, so per_customer counts the whole program.
@@ -43,7 +43,7 @@ func (in *input) referralMeter() coupon.Hash {
 	return in.E.core.Secret.Hash(in.project.ID, coupon.DomainName, []byte("referred order\x00"+in.req.Order.SourceID))
 }
 
-// addImplicitLimit adds a limit unless the campaign or a rule sets its own on the same meter.
+// addImplicitLimit adds a limit unless the campaign or a rule already uses its counter.
 func (p *redeemable) addImplicitLimit(l *limit, take shard.Take) {
 	if len(p.takes) < shard.TakesMax && !take.IsAmong(p.takes) {
 		p.limits = append(p.limits, l)
@@ -56,8 +56,8 @@ func (ev *Evaluation) exceedsReferrals(p *part) bool {
 	return ev.isSecondReferral(p) || p.take > 0 && ev.req.Order != nil && p.takes[p.take-1].Meter == ev.referralMeter()
 }
 
-// isSecondReferral reports whether the request already applies or keeps another referral code.
-// This also covers orders without a source ID, which have no meter.
+// isSecondReferral reports whether the request already applies or retains another referral code.
+// This also covers orders without a source ID, which have no counter.
 func (ev *Evaluation) isSecondReferral(p *part) bool {
 	return p.Look.View.Referral && slices.ContainsFunc(ev.sorted, func(other *part) bool {
 		return other != p && other.Look.View.Referral && (other.was != nil || slices.Contains(ev.chosen, other))

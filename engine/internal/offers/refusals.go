@@ -24,14 +24,13 @@ func (e *Offers) OpenRefusals() error {
 	return err
 }
 
-// failed counts how a redemption ended and notes it when it was refused.
+// failed records a failed redemption and returns the error that the caller may see.
 func (co *checkout) failed(err error) error {
 	co.note(refusals.Redemption, err)
 	return co.toldAtEnd(co.E.Metrics.refused(err))
 }
 
-// note remembers a refusal. Errors of other families are no decisions about a code, and
-// are counted by the metrics alone.
+// note adds a decline to the log. Other errors appear only in metrics.
 func (co *checkout) note(op refusals.Operation, err error) {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok {
@@ -44,7 +43,7 @@ func (co *checkout) note(op refusals.Operation, err error) {
 	n := refusals.Refusal{Operation: op, Key: e.Key, Project: co.C.Caller.Project, Customer: co.customer.ID,
 		RequestID: co.C.RequestID, Scope: e.LimitScope, Cause: causeOf(e), Branch: co.at.Branch}
 	p := co.blamedPart()
-	if p == nil && len(co.req.Redeemables) > 0 { // refused before it was looked for
+	if p == nil && len(co.req.Redeemables) > 0 { // declined before the code was resolved
 		n.Code = co.req.Redeemables[0].ID
 	}
 	if p != nil && e.ValidationRuleID != "" {
@@ -65,13 +64,14 @@ func (co *checkout) note(op refusals.Operation, err error) {
 	co.E.RefusalLog.Note(n)
 }
 
-// asksOn reports what is no refusal for somebody at a till: she is asked for the sum, for more of the cart or for the customer, and goes on.
+// asksOn reports whether a decline only prompts a cashier for the amount, more items or the
+// customer.
 func (in *input) asksOn(why *wire.Error) bool {
 	asked := []string{wire.KeyMissingCustomer, wire.KeyMissingOrder, wire.KeyMissingAmount}
 	return in.C.Caller.Staff != 0 && (slices.Contains(asked, why.Key) || why.Lacks != nil && why.Lacks.NotYet)
 }
 
-// causeOf says what stood in the way, as far as the key does not: the limit, or the first thing that the cart lacked.
+// causeOf refines a decline's key with the limit scope or first unmet requirement.
 func causeOf(e *wire.Error) string {
 	switch {
 	case e.Key == wire.KeyQuantityExceeded || e.Key == wire.KeyBudgetExceeded || e.Key == wire.KeyLockedBySession:
@@ -87,7 +87,7 @@ func causeOf(e *wire.Error) string {
 	return ""
 }
 
-// causeInCode tells what is the matter with one code from what is the matter with its campaign, or with a rule.
+// causeInCode distinguishes causes in the code from those in its campaign or rules.
 func causeInCode(p *part, key string) string {
 	switch o := p.check.Outcome; {
 	case o.Key() != key:
@@ -106,14 +106,15 @@ func causeInCode(p *part, key string) string {
 	return ""
 }
 
-// lacksFirstOrder reports that the broken rule wants a first order. It may be another one when somebody reads of the refusal.
+// lacksFirstOrder reports whether the failed rule requires a first order. This is recorded, since
+// the rule may change later.
 func (ev *Evaluation) lacksFirstOrder(p *part) bool {
 	i := slices.IndexFunc(p.rules, func(one partRule) bool { return one.ValidationRule == p.broken.rule && one.rules != nil })
 	if i < 0 {
 		return false
 	}
 	q := ev.ruleRequest(p, &p.rules[i])
-	q.HideCustomer = false // who asks is not told the cause
+	q.HideCustomer = false // the caller does not see the cause
 	needs, _ := p.rules[i].rules.Lacks(&q)
 	return slices.ContainsFunc(needs, func(n wire.Need) bool { return n.Kind == wire.NeedFirstOrder })
 }
@@ -134,26 +135,24 @@ func causeOfNeed(n *wire.Need) string {
 	return ""
 }
 
-// RefusalQuery filters the refusals that the nodes remember. Empty fields
-// filter nothing.
+// RefusalQuery filters recent declines. Empty fields match everything.
 type RefusalQuery struct {
 	Limit     int    // 1–100; 0 is coupon.ListLimitDefault
-	Cursor    string // opaque; from NextCursor of the page before
-	Campaign  string // name or id
+	Cursor    string // NextCursor of the previous page
+	Campaign  string // name or ID
 	Key       string // error key
-	Code      string // the code, however short, or its last four characters
-	Customer  string // id or source id
-	Order     string // order source id
+	Code      string // a full code or its last four characters
+	Customer  string // ID or source ID
+	Order     string // source ID
 	RequestID string
 	// After and Before bound the time: [After, Before).
 	After, Before wire.Time
 }
 
-// Refusals lists the redemptions that the nodes refused lately, the newest
-// first. They are in memory only: Kept says since when, how many have been
-// dropped, and which nodes did not answer.
+// Refusals lists recent declines of all nodes, newest first. They are held only in memory; Kept
+// reports since when, how many were dropped and which nodes did not respond.
 func (e *Offers) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (*wire.List[wire.Refusal], error) {
-	c.Stale = true // what was refused is shown also while no node leads
+	c.Stale = true // available without a leader
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -190,8 +189,7 @@ func (e *Offers) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (*wi
 	return out, nil
 }
 
-// filterRefusals resolves the names in a query; false when one of them names
-// nothing, and so nothing can match.
+// filterRefusals resolves the references in q. It returns false if nothing can match.
 func (e *Offers) filterRefusals(v catalog.View, p *catalog.Project, q *RefusalQuery, rq *refusals.RecentQuery) bool {
 	if q.Code != "" && !e.filterByCode(p, q.Code, rq) {
 		return false
@@ -213,11 +211,10 @@ func (e *Offers) filterRefusals(v catalog.View, p *catalog.Project, q *RefusalQu
 	return true
 }
 
-// codeTailChars is how much of a code the list of refusals shows: who has only that finds it by it.
+// codeTailChars is the length of the code suffix that declines show and can be searched by.
 const codeTailChars = 4
 
-// filterByCode filters by a code as it is redeemed: in any spelling that the project takes
-// for the same, or by its id.
+// filterByCode filters by a code's text in any accepted spelling, its ID or its suffix.
 func (e *Offers) filterByCode(p *catalog.Project, code string, rq *refusals.RecentQuery) bool {
 	if utf8.RuneCountInString(code) == codeTailChars {
 		rq.Code = code
@@ -232,12 +229,12 @@ func (e *Offers) filterByCode(p *catalog.Project, code string, rq *refusals.Rece
 	return rq.Code != "" || r.Known
 }
 
-// refusedVoucher is how refusals remember a code that exists.
+// refusedVoucher returns the ID under which the decline log stores a code.
 func refusedVoucher(v *shard.CodeView) coupon.ID {
 	return coupon.ID{Slot: v.Slot, Seq: uint64(v.Ordinal) + 1}
 }
 
-// refusalCursor reads a cursor: how far the list has come on each node.
+// refusalCursor decodes a cursor into a position per node.
 func (e *Offers) refusalCursor(c *core.Call, cursor string) ([]refusalPlace, error) {
 	if cursor == "" {
 		return nil, nil
@@ -277,14 +274,14 @@ func campaignID(v catalog.View, ordinal uint32) string {
 	return ""
 }
 
-// RefusalCountQuery asks for counters of refusals. Empty fields filter nothing.
+// RefusalCountQuery selects decline counts. Empty fields match everything.
 type RefusalCountQuery struct {
-	Campaign  string // name or id
+	Campaign  string // name or ID
 	Key       string // error key
 	Operation string // wire.OperationRedemption or wire.OperationValidation
-	// ByCause gives each cause of a key its row.
+	// ByCause groups each key by cause.
 	ByCause bool
-	// Step is minute, hour or day; empty sums up the whole range.
+	// Step is minute, hour or day. Empty totals the whole range.
 	Step string
 	// After and Before bound the time, widened to whole minutes: [After, Before).
 	After, Before wire.Time
@@ -307,11 +304,10 @@ func (e *Offers) daysOfRefusals(zone *time.Location) (begins []int64) {
 	return begins
 }
 
-// RefusalCounts counts what the nodes refused. The answer says of which time all
-// counters are kept, how many seconds crashes may have taken out of it, and which nodes are
-// missing in it.
+// RefusalCounts counts the declines of all nodes. The response states the covered period, the
+// seconds possibly lost to crashes, and the missing nodes.
 func (e *Offers) RefusalCounts(ctx context.Context, c core.Call, q RefusalCountQuery) (*wire.RefusalCounts, error) {
-	c.Stale = true // what was refused is shown also while no node leads
+	c.Stale = true // available without a leader
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

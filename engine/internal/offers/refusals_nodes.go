@@ -15,19 +15,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What was refused is remembered on the node that refused it. Whoever asks any node gets what all
-// of them remember, and the names of those that did not answer.
+// Each node stores its own declines. A query fans out to all nodes and names those that did not
+// respond.
 
-// nodesWait bounds how long an answer waits for other nodes.
 const nodesWait = 2 * time.Second
 
-// nodeRefusals is what one node remembers one by one, since it opened.
+// nodeRefusals holds one node's recent declines and the time its log was opened.
 type nodeRefusals struct {
 	Opened int64
 	refusals.Recent
 }
 
-// nodeCounts is what one node has counted; nil where there are too many rows.
+// nodeCounts holds one node's counts; nil if there are too many rows.
 type nodeCounts struct{ Counts *refusals.Counts }
 
 func (e *Offers) recentHere(q *refusals.RecentQuery) (*nodeRefusals, error) {
@@ -42,14 +41,14 @@ func (e *Offers) countsHere(q *refusals.CountQuery) (*nodeCounts, error) {
 	return &nodeCounts{c}, nil
 }
 
-// TellRefusals lets other nodes ask this one.
+// TellRefusals registers the RPC handlers for declines and latency.
 func (e *Offers) TellRefusals() {
 	e.core.Host.Handle(core.QuestionRefusals, telling(e.recentHere))
 	e.core.Host.Handle(core.QuestionRefusalCounts, telling(e.countsHere))
 	e.core.Host.Handle(core.QuestionPace, telling(e.paceHere))
 }
 
-// telling answers questions in JSON, so that nodes of two versions understand each other.
+// telling adapts f to an RPC handler. JSON keeps different versions compatible.
 func telling[Q, A any](f func(*Q) (*A, error)) func(context.Context, string, []byte) ([]byte, error) {
 	return func(_ context.Context, _ string, question []byte) ([]byte, error) {
 		q := new(Q)
@@ -64,14 +63,13 @@ func telling[Q, A any](f func(*Q) (*A, error)) func(context.Context, string, []b
 	}
 }
 
-// nodeAnswer is what a node said, or why it did not.
 type nodeAnswer[A any] struct {
 	node string
 	said *A
 	err  error
 }
 
-// askNodes asks all nodes at once. This one answers by here, without a message.
+// askNodes calls all nodes concurrently. The local node uses here instead of an RPC.
 func askNodes[Q, A any](ctx context.Context, e *Offers, kind uint8, here func(*Q) (*A, error), of func(node string) *Q) []nodeAnswer[A] {
 	nodes := e.core.Host.Nodes()
 	all := make([]nodeAnswer[A], len(nodes))
@@ -101,15 +99,15 @@ func askNodes[Q, A any](ctx context.Context, e *Offers, kind uint8, here func(*Q
 	return all
 }
 
-// refusalPlace is how far a list has come with what one node remembers.
+// refusalPlace is a cursor's position in one node's declines.
 type refusalPlace struct {
 	node   string
 	opened int64
-	before uint64 // ticket of the last refusal that was shown
+	before uint64 // ticket of the last decline returned
 }
 
-// recentOfAll reads a page of what all nodes remember, the newest first. places are those of the
-// cursor; none begins at the newest.
+// recentOfAll returns a page of all nodes' declines, newest first. Empty places start at the
+// newest.
 func (e *Offers) recentOfAll(ctx context.Context, c *core.Call, rq *refusals.RecentQuery, places []refusalPlace) (
 	found nodeRefusals, next []refusalPlace, missing []string, err error) {
 	placeOf := func(node string) (refusalPlace, bool) {
@@ -128,7 +126,7 @@ func (e *Offers) recentOfAll(ctx context.Context, c *core.Call, rq *refusals.Rec
 	var lists []*nodeRefusals
 	for _, a := range answers {
 		p, known := placeOf(a.node)
-		if a.err != nil || !known { // one that was missing on the first page stays so
+		if a.err != nil || !known { // a node missing from the first page stays excluded
 			missing = append(missing, a.node)
 			continue
 		}
@@ -145,7 +143,7 @@ func (e *Offers) recentOfAll(ctx context.Context, c *core.Call, rq *refusals.Rec
 	return found, next, missing, nil
 }
 
-// newestOf merges lists that begin with the newest, and notes in places how far each was read.
+// newestOf merges newest-first lists and updates places.
 func newestOf(lists []*nodeRefusals, limit int, places []refusalPlace) (page []refusals.Record, more bool) {
 	taken := make([]int, len(lists))
 	for len(page) < limit {
@@ -169,13 +167,13 @@ func newestOf(lists []*nodeRefusals, limit int, places []refusalPlace) (page []r
 		case len(l.Records) > 0:
 			places[i].before = l.Records[0].Ticket + 1
 		default:
-			places[i].before = 1 // nothing older is there, and what is newer belongs on no later page
+			places[i].before = 1 // exhausted; newer entries must not appear on later pages
 		}
 	}
 	return page, more
 }
 
-// countsOfAll adds up what all nodes have counted.
+// countsOfAll sums the counts of all nodes.
 func (e *Offers) countsOfAll(ctx context.Context, cq *refusals.CountQuery) (sum *refusals.Counts, missing []string, err error) {
 	var all []*refusals.Counts
 	for _, a := range askNodes(ctx, e, core.QuestionRefusalCounts, e.countsHere, func(string) *refusals.CountQuery { return cq }) {
@@ -194,8 +192,7 @@ func (e *Offers) countsOfAll(ctx context.Context, cq *refusals.CountQuery) (sum 
 	return sum, missing, err
 }
 
-// appendPlaces encodes places for a cursor: opened u64, before u64, and the node with its length
-// as one byte, for each.
+// appendPlaces encodes each position as opened u64, before u64, name length u8, node name.
 func appendPlaces(places []refusalPlace) (b []byte) {
 	for _, p := range places {
 		b = binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(b, uint64(p.opened)), p.before)
@@ -204,7 +201,7 @@ func appendPlaces(places []refusalPlace) (b []byte) {
 	return b
 }
 
-// readPlaces is false where the bytes are none that appendPlaces made.
+// readPlaces reverses appendPlaces. It returns false for malformed input.
 func readPlaces(b []byte) (places []refusalPlace, ok bool) {
 	for len(b) > 0 {
 		if len(b) < 17 || len(b) < 17+int(b[16]) {

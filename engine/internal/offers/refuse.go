@@ -12,8 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// refusalOfCode turns a check that refused a code into the answer, with the words that
-// support needs: which switch, which limit, which instant.
+// refusalOfCode converts a failed check to an error with the details that support staff need.
 func (ev *Evaluation) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 	details, field := refusalDetails(c), ""
 	switch c.Outcome {
@@ -37,7 +36,7 @@ func (ev *Evaluation) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 		switch {
 		case p.campaign != nil && p.campaign.Draft:
 			details = "The campaign is a draft: only dry runs work until it is enabled"
-		case p.promotion != nil && p.promotion.Off: // the shard takes it for the campaign's switch
+		case p.promotion != nil && p.promotion.Off: // the shard reports this as a disabled campaign
 			if details = "The promotion tier is disabled"; !p.campaign.Active {
 				details = "The promotion tier and its campaign are disabled"
 			}
@@ -76,7 +75,7 @@ func (ev *Evaluation) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 	return e
 }
 
-// whyNoEffect says why a voucher takes nothing off an order that it is for; "" where that is not plain.
+// whyNoEffect explains why an applicable code deducts nothing, or returns "".
 func (ev *Evaluation) whyNoEffect(p *part) string {
 	d, discounts := ev.discountOf(p)
 	switch {
@@ -90,7 +89,7 @@ func (ev *Evaluation) whyNoEffect(p *part) string {
 	return ""
 }
 
-// lacksAmount names what of the order has no amount.
+// lacksAmount identifies the missing price or amount.
 func (ev *Evaluation) lacksAmount() (field, details string) {
 	for i := range ev.cart.order.Items {
 		if it := &ev.cart.order.Items[i]; !it.HasAmount && !it.HasPrice && it.Quantity > 0 {
@@ -101,7 +100,7 @@ func (ev *Evaluation) lacksAmount() (field, details string) {
 	return "order.amount", "order.amount is missing, and there are no items with prices. It is required even for an existing order"
 }
 
-// holderDetails says why somebody may not use a code that has or needs a holder.
+// holderDetails explains an ownership decline.
 func holderDetails(v *shard.CodeView) string {
 	switch {
 	case v.Holder != (coupon.ID{}):
@@ -112,7 +111,7 @@ func holderDetails(v *shard.CodeView) string {
 	return "The voucher is restricted to its owner but has none: assign it to a customer"
 }
 
-// currencies says in which currency the order is, and in which the voucher, a rule or a budget counts.
+// currencies explains a currency mismatch.
 func (ev *Evaluation) currencies(p *part) string {
 	if kept := ev.known.kept; kept != coupon.NoCurrency && kept != ev.cart.currency {
 		return keepsCurrency(kept.String())
@@ -132,7 +131,7 @@ func (ev *Evaluation) currencies(p *part) string {
 			return "The order is in " + order + ", but " + ev.countedBy(p) + " in " + ev.project.Currency
 		}
 	}
-	switch { // the discount or the card fits, and what counts it does not
+	switch { // the code matches, but a budget or rule does not
 	case own == order && p.isOtherCard(ev.project):
 		return "The order is in " + order + ", but the campaign counts card payments in " + cardCurrency(ev.project, p.campaign)
 	case own == order:
@@ -141,7 +140,6 @@ func (ev *Evaluation) currencies(p *part) string {
 	return "The order is in " + order + ", but the voucher is in " + own
 }
 
-// countedBy is what refuses other currencies than the project's, though the discount has them.
 func (ev *Evaluation) countedBy(p *part) string {
 	for i := range p.takes {
 		if m := p.takes[i].Measure; p.limits[i].Most != boundless && (m == shard.MeasureDiscount || m == shard.MeasureOrder) {

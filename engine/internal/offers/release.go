@@ -15,10 +15,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A project may want a second person for some changes. Each such change is described as a core.Need, and passes
-// mayWithoutRelease: when it is asked for, and again when it is carried out, where it has to be the one that was shown.
+// A project can require approval for some changes. Each is described as a core.Need and passes
+// mayWithoutRelease twice: when requested, and when executed, at which point it must match what the
+// approver saw.
 
-// mayWithoutRelease refuses a change that has to be released, and one that is not what was released. n may be nil.
+// mayWithoutRelease rejects a change that needs approval or differs from the approved one. n may be
+// nil.
 func (e *Offers) mayWithoutRelease(c *core.Call, n *core.Need) error {
 	proof := core.Proof(&c.Caller)
 	switch r := proof.Release; {
@@ -45,15 +47,16 @@ var releaseReasons = map[string]string{
 	wire.RequestSetting:  "Approval is required to relax the approval settings",
 }
 
-// SameNeed reports the same change of the same state, whatever the project asks for by now.
+// SameNeed reports whether both describe the same change to the same state, regardless of approval
+// settings.
 func SameNeed(shown, now *core.Need) bool {
 	a, b := *shown, *now
 	a.Kind, b.Kind = "", ""
 	return textOf(&a) == textOf(&b)
 }
 
-// releasesFor is what the project wants released of a call; false if nothing has to be looked at. What the server does by
-// itself follows from something that was released, and a program that embeds the engine is above all people.
+// releasesFor returns the approval settings for a call, or false if none apply. The server's own
+// actions follow from approved changes, and an embedding program is fully trusted.
 func (e *Offers) releasesFor(c *core.Call) (catalog.Releases, bool) {
 	proof, p := core.Proof(&c.Caller), e.core.Catalog.View().Project(c.Caller.Project)
 	switch {
@@ -67,10 +70,11 @@ func (e *Offers) releasesFor(c *core.Call) (catalog.Releases, bool) {
 	return p.Releases, p.Releases != catalog.Releases{}
 }
 
-// reaches reports a number for which a bound asks; a bound of 0 asks for none.
+// reaches reports whether n meets a threshold, where 0 is disabled.
 func reaches(n, from int64) bool { return from != 0 && n >= from }
 
-// mayWithoutReleaseBy is mayWithoutRelease for a command of the catalog. All that are proposed for a caller come here.
+// mayWithoutReleaseBy is mayWithoutRelease for a catalog command. It runs for every command
+// proposed for a caller.
 func (e *Offers) mayWithoutReleaseBy(c *core.Call, body catalog.Body) error {
 	v := e.core.Catalog.View()
 	rules, looks := e.releasesFor(c)
@@ -88,7 +92,8 @@ func (e *Offers) mayWithoutReleaseBy(c *core.Call, body catalog.Body) error {
 	return e.mayWithoutRelease(c, e.needOfCampaigns(v, rules, body))
 }
 
-// needOfSettings asks before less is released than so far. Where nobody is left who could release, the last one decides alone.
+// needOfSettings requires approval to relax the approval settings, unless no other approver is
+// left.
 func (e *Offers) needOfSettings(p *catalog.Project, b *catalog.UpdateProject) *core.Need {
 	if p == nil {
 		return nil
@@ -111,7 +116,7 @@ func (e *Offers) needOfSettings(p *catalog.Project, b *catalog.UpdateProject) *c
 	return n
 }
 
-// ReleasesShown are the setting in the words of the API.
+// ReleasesShown converts approval settings to their API form.
 func ReleasesShown(r catalog.Releases) wire.Releases {
 	above := func(from int64) wire.Opt[int64] {
 		if from == 0 {
@@ -130,7 +135,7 @@ func releaseFields(r catalog.Releases) map[string]json.RawMessage {
 	return fields
 }
 
-// fieldChanges lists the fields that differ, by name. null is a field that is not there.
+// fieldChanges lists differing fields by name, treating null as absent.
 func fieldChanges(before, after map[string]json.RawMessage) []wire.RequestChange {
 	all := map[string]json.RawMessage{}
 	maps.Copy(all, after)
@@ -154,7 +159,7 @@ func becomes(field string, value any) wire.RequestChange {
 	return wire.RequestChange{Field: field, After: json.RawMessage(textOf(value))}
 }
 
-// needOfJob is about jobs that make codes by a pattern, or go through a list of them. For others see MayImport and MayChangeMany.
+// needOfJob describes generation and bulk update jobs. See also MayImport and MayChangeMany.
 func (e *Offers) needOfJob(v catalog.View, rules catalog.Releases, b *catalog.PutJob) *core.Need {
 	n := jobNeed(v, b.Project, v.Campaign(b.Campaign), b.Kind, b.Total)
 	switch b.Kind {
@@ -196,7 +201,7 @@ func jobNeed(v catalog.View, project uint32, m *catalog.Campaign, kind string, c
 	return n
 }
 
-// withCards completes the need of a job. The codes of a draft are counted when it starts.
+// withCards applies the card and code thresholds to a job. A draft's codes count when it starts.
 func withCards(n *core.Need, rules catalog.Releases, m *catalog.Campaign, largest, sum int64) {
 	if n.Money = sum; largest > 0 {
 		n.Changes = append(n.Changes, becomes("largest_card", largest))
@@ -216,12 +221,13 @@ func timesAtMost(amount, count int64) int64 {
 	return amount * count
 }
 
-// Imported is what a file of codes holds.
+// Imported summarizes an import file for approval.
 type Imported struct {
-	// Basis tells the file, and how it is read, from others.
+	// Basis identifies the file and its import options.
 	Basis                     string
 	Codes, LargestCard, Cards int64
-	// Into is the campaign of all codes, if there is one; Creates are those that come with the file.
+	// Into is the target campaign, if there is a single one. Creates lists the campaigns that the
+	// file adds.
 	Into    *catalog.Campaign
 	Creates []catalog.CreateCampaign
 }
@@ -250,7 +256,7 @@ func (e *Offers) MayImport(c *core.Call, kind string, file *Imported) error {
 	return e.mayWithoutRelease(c, n)
 }
 
-// namesShownMax keeps a request within what a document holds.
+// namesShownMax keeps an approval request within the document size limit.
 const namesShownMax = 20
 
 // mayMakeCard is mayWithoutRelease for one new code.
@@ -264,7 +270,7 @@ func (e *Offers) mayMakeCard(c *core.Call, p *catalog.Project, m *catalog.Campai
 	if m != nil {
 		amount, n.About.Name, n.Currency = m.Voucher.GiftAmount, m.Name, cmp.Or(m.Voucher.Currency, p.Currency)
 	}
-	released := amount // with the campaign
+	released := amount // approved with the campaign
 	if req.Gift != nil {
 		amount, n.Currency = max(req.Gift.Amount.Or(amount), req.Gift.Balance.Or(0)), cmp.Or(req.Gift.Currency, n.Currency)
 	}
@@ -275,8 +281,8 @@ func (e *Offers) mayMakeCard(c *core.Call, p *catalog.Project, m *catalog.Campai
 	return e.mayWithoutRelease(c, n)
 }
 
-// mayTopUp is mayWithoutRelease for money that is put on a card. What counts is what the card has afterwards, so many small
-// amounts come no further than one.
+// mayTopUp is mayWithoutRelease for a top-up. It checks the resulting balance, so splitting an
+// amount does not evade approval.
 func (e *Offers) mayTopUp(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
 	rules, looks := e.releasesFor(c)
 	v, amount := &l.View, req.Amount.Value
@@ -302,5 +308,5 @@ func (e *Offers) mayTopUp(c *core.Call, l *shard.Look, req *wire.BalanceChange) 
 	return e.mayWithoutRelease(c, n)
 }
 
-// codeEndChars is how much of a code everybody of the team sees.
+// codeEndChars is the number of a code's characters that all team members see.
 const codeEndChars = 4

@@ -12,16 +12,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What release.go asks of campaigns: a campaign is compared with what it was before, whichever command changes it.
+// Campaign approval compares the campaign before and after a command.
 
-// NeedAbout begins the description of a change of a campaign.
+// NeedAbout returns an empty pending change for a campaign.
 func NeedAbout(v catalog.View, m *catalog.Campaign) *core.Need {
 	n := &core.Need{Campaign: m.Ordinal, Version: VersionOf(v, m)}
 	n.About, n.Currency = wire.RequestAbout{Type: "campaign", ID: m.ID, Name: m.Name}, cmp.Or(m.Voucher.Currency, v.Project(m.Project).Currency)
 	return n
 }
 
-// VersionOf changes with a campaign, its rules and its tiers.
+// VersionOf returns a version that covers a campaign, its rules and its tiers.
 func VersionOf(v catalog.View, m *catalog.Campaign) string {
 	if m.Ordinal == 0 {
 		return ""
@@ -38,7 +38,7 @@ func VersionOf(v catalog.View, m *catalog.Campaign) string {
 	return fmt.Sprintf("%d.%d", newest, tiers)
 }
 
-// needOfCampaigns is nil for a command that is about no campaign.
+// needOfCampaigns returns nil for a command that affects no campaign.
 func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body catalog.Body) *core.Need {
 	edited := func(ordinal uint32, edit func(old *catalog.Campaign) *catalog.Campaign) *core.Need {
 		if old := v.Campaign(ordinal); old != nil {
@@ -57,7 +57,7 @@ func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body ca
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
 			now := *old
 			if now.Active = b.Enabled; b.Enabled {
-				now.Draft, b.Basis = false, old.Version // what starts is what was looked at
+				now.Draft, b.Basis = false, old.Version // start exactly the reviewed version
 			}
 			return &now
 		})
@@ -81,7 +81,7 @@ func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body ca
 	return nil
 }
 
-// afterUpdate is a campaign as an update would leave it, with the rules that it would follow.
+// afterUpdate returns the campaign, including its rules, as b would leave it.
 func afterUpdate(old *catalog.Campaign, b *catalog.UpdateCampaign) *catalog.Campaign {
 	now := b.On(old)
 	if rules, _ := b.Rules.Get(); !b.Rules.IsZero() {
@@ -99,16 +99,16 @@ func assignmentsOf(rules []uint32) (all []catalog.RuleAssignment) {
 	return all
 }
 
-// needOfCampaign describes what becomes of a campaign; old is nil for a new one. A draft gives nothing, so it is changed
-// freely, and all of it counts when it starts. Only its cards are money from the beginning.
+// needOfCampaign describes a campaign change; old is nil for a new one. A draft can be edited
+// freely and is reviewed in full when it starts. Only its cards have value before that.
 func (e *Offers) needOfCampaign(v catalog.View, rules catalog.Releases, old, now *catalog.Campaign) *core.Need {
 	was := cmp.Or(old, &catalog.Campaign{Draft: true})
 	begins, starts := was.Draft && !now.Draft, now.Active && !was.Active
 	n := NeedAbout(v, cmp.Or(old, now))
 	before, limits := e.campaignFields(v, was), was.Limits
-	if starts || old == nil { // all of it is shown
+	if starts || old == nil { // show every field
 		before, n.Codes = nil, e.codesToBe(v, now)
-		if !was.Draft { // it goes on after a pause
+		if !was.Draft { // resuming after a pause
 			before = map[string]json.RawMessage{"active": json.RawMessage("false")}
 		}
 		if now.Voucher.Type == wire.VoucherGift {
@@ -134,7 +134,7 @@ func (e *Offers) needOfCampaign(v catalog.View, rules catalog.Releases, old, now
 	return n
 }
 
-// codesToBe counts the codes of a campaign, also while its first ones are made.
+// codesToBe counts a campaign's codes, including those being generated.
 func (e *Offers) codesToBe(v catalog.View, m *catalog.Campaign) int64 {
 	if m.Ordinal == 0 {
 		return m.VouchersCount
@@ -148,12 +148,12 @@ func (e *Offers) codesToBe(v catalog.View, m *catalog.Campaign) int64 {
 	return max(coming, e.CodesOf(m))
 }
 
-// isBudget reports a limit of the money that a whole campaign gives, or a branch.
+// isBudget reports whether l limits the spending of a campaign or store.
 func isBudget(l *catalog.Limit) bool {
 	return (l.Scope == wire.ScopePerCampaign || l.Scope == wire.ScopePerBranch) && (l.Measure == wire.MeasureDiscountAmount || l.Measure == wire.MeasureGiftAmount)
 }
 
-// sameLimit finds the limit that counts what l counts.
+// sameLimit finds the limit that differs from l only in its maximum.
 func sameLimit(all []catalog.Limit, l catalog.Limit) *catalog.Limit {
 	for i := range all {
 		if l.Most = all[i].Most; all[i] == l {
@@ -163,7 +163,7 @@ func sameLimit(all []catalog.Limit, l catalog.Limit) *catalog.Limit {
 	return nil
 }
 
-// raisesBudget reports one that is set or raised to a bound, or taken away.
+// raisesBudget reports whether a budget is removed, or set or raised to the threshold.
 func raisesBudget(was, now []catalog.Limit, from int64) bool {
 	removed := slices.ContainsFunc(was, func(l catalog.Limit) bool { return isBudget(&l) && sameLimit(now, l) == nil })
 	return from != 0 && removed || slices.ContainsFunc(now, func(l catalog.Limit) bool {
@@ -172,7 +172,8 @@ func raisesBudget(was, now []catalog.Limit, from int64) bool {
 	})
 }
 
-// givesMore reports a change of a running campaign that is not surely for less. Budgets are left out if they have a bound of their own.
+// givesMore reports whether a change may increase a running campaign's value. butBudgets excludes
+// budgets, which then have their own threshold.
 func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool {
 	gives := func(m *catalog.Campaign) *giving {
 		g := &giving{claimable: m.Claimable, from: m.Start, until: m.End, sum: m.Voucher.GiftAmount,
@@ -183,7 +184,7 @@ func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool
 		return g
 	}
 	more := func(was, now, none int64) bool { return was != none && (now == none || now > was) }
-	own := slices.ContainsFunc(now.Limits, func(l catalog.Limit) bool { // it takes the place of the number for all branches
+	own := slices.ContainsFunc(now.Limits, func(l catalog.Limit) bool { // overrides the limit for all stores
 		return l.Scope == wire.ScopePerBranch && l.Identifier != "" && sameLimit(was.Limits, l) == nil && !(butBudgets && isBudget(&l))
 	})
 	elsewhere := len(was.Branches) > 0 && (len(now.Branches) == 0 || slices.ContainsFunc(now.Branches, func(id string) bool { return !slices.Contains(was.Branches, id) }))
@@ -195,7 +196,7 @@ func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool
 	})
 }
 
-// campaignFields are a campaign as who releases it sees it.
+// campaignFields returns the campaign fields shown to the approver.
 func (e *Offers) campaignFields(v catalog.View, m *catalog.Campaign) map[string]json.RawMessage {
 	shown := struct {
 		Name         string               `json:"name,omitempty"`
@@ -246,14 +247,14 @@ func (e *Offers) campaignFields(v catalog.View, m *catalog.Campaign) map[string]
 		}
 	}
 	fields := map[string]json.RawMessage{}
-	_ = json.Unmarshal([]byte(textOf(&shown)), &fields) // it was written just now
+	_ = json.Unmarshal([]byte(textOf(&shown)), &fields) // cannot fail
 	for name, most := range budgets {
 		fields[name] = fmt.Append(nil, most)
 	}
 	return fields
 }
 
-// needOfRule is about the conditions of a validation rule that a running campaign follows.
+// needOfRule describes a change to the conditions of a running campaign's rule.
 func needOfRule(v catalog.View, rules catalog.Releases, b *catalog.UpdateRule) (n *core.Need) {
 	rule := v.ValidationRule(b.Rule)
 	if rule == nil {
@@ -272,8 +273,8 @@ func needOfRule(v catalog.View, rules catalog.Releases, b *catalog.UpdateRule) (
 	return n
 }
 
-// mayChangeTier refuses what would make a running promotion another one. A tier is written in several steps, of which none could be
-// released alone: the promotion is paused for them, and its start is released.
+// mayChangeTier rejects tier changes in a running promotion. A tier is written in several steps
+// that cannot be approved separately, so the promotion is paused and its restart approved.
 func (e *Offers) mayChangeTier(c *core.Call, v catalog.View, rules catalog.Releases, b *catalog.PutDocument) error {
 	if b.Kind != catalog.DocumentTier || !rules.Campaigns {
 		return nil

@@ -12,9 +12,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ManyCodes is what a change of all codes of a list does, and to which: as much as who releases it has to know.
+// ManyCodes summarizes a bulk update for its approver.
 type ManyCodes struct {
-	// Asked is nil where an earlier change is undone.
+	// Asked is nil for an undo.
 	Asked     *wire.MatchingChange
 	sets      map[string]json.RawMessage // by field
 	last      string
@@ -22,10 +22,10 @@ type ManyCodes struct {
 	cards     int64
 }
 
-// asBefore is the value of a field that an undo makes different for each code.
+// asBefore is shown for a field that an undo sets differently per code.
 const asBefore = `"as_before"`
 
-// Add notes a code, and the wire.CodeFields that it gets, as JSON.
+// Add records a code and its new wire.CodeFields as JSON.
 func (m *ManyCodes) Add(code *shard.CodeView, set string) {
 	if m.sets == nil {
 		m.sets, m.campaigns = map[string]json.RawMessage{}, map[uint32]bool{}
@@ -45,7 +45,8 @@ func (m *ManyCodes) Add(code *shard.CodeView, set string) {
 	}
 }
 
-// MayChangeMany is mayWithoutRelease for one change of all codes of a list, which digest tells from others. To switch them off never waits.
+// MayChangeMany is mayWithoutRelease for a bulk update, identified by its digest. Disabling codes
+// never needs approval.
 func (e *Offers) MayChangeMany(c *core.Call, b *catalog.PutJob, many *ManyCodes) error {
 	rules, looks := e.releasesFor(c)
 	if !looks || many.Asked != nil && many.Asked.Change == (wire.CodeFields{Active: wire.Some(false)}) {
@@ -56,7 +57,7 @@ func (e *Offers) MayChangeMany(c *core.Call, b *catalog.PutJob, many *ManyCodes)
 	n.Basis = hex.EncodeToString(b.Digest[:])
 	for _, field := range slices.Sorted(maps.Keys(many.sets)) {
 		change := wire.RequestChange{Field: field}
-		if value := many.sets[field]; string(value) != "null" { // else the code follows its campaign again
+		if value := many.sets[field]; string(value) != "null" { // null reverts to the campaign's value
 			change.After = value
 		}
 		n.Changes = append(n.Changes, change)
@@ -66,7 +67,8 @@ func (e *Offers) MayChangeMany(c *core.Call, b *catalog.PutJob, many *ManyCodes)
 	return e.mayWithoutRelease(c, n)
 }
 
-// describe says which codes they are. What was searched for may be a whole code, and is shown by its beginning.
+// describe summarizes the affected codes. The search text is truncated, since it may be a full
+// code.
 func (m *ManyCodes) describe(v catalog.View, n *core.Need) {
 	var names []string
 	for _, ordinal := range slices.Sorted(maps.Keys(m.campaigns)) {

@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Answers are rendered from the journal record, never from the request: a retry
-// a day later goes the same way and says the same.
+// Responses are rendered from journal records instead of requests, so a retry returns the same
+// result.
 
 // redemptionOf renders the redemption of a record.
 func (e *Offers) redemptionOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Redemption, error) {
@@ -21,7 +21,7 @@ func (e *Offers) redemptionOf(c *core.Call, g *core.ShardGroup, rec *shard.Recor
 	return out, e.fillRedemption(out, c, g, rec, new(shard.Look))
 }
 
-// fillRedemption renders into out. look is memory to look at the code with.
+// fillRedemption renders into out. look is scratch space.
 func (e *Offers) fillRedemption(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, look *shard.Look) error {
 	order, said, err := orderFor(nil, g, rec)
 	if err != nil {
@@ -30,8 +30,7 @@ func (e *Offers) fillRedemption(out *wire.Redemption, c *core.Call, g *core.Shar
 	return e.fillFrom(nil, out, c, g, rec, said, order, look)
 }
 
-// fillFrom renders a redemption whose request and order are known. said are the details that
-// has what the request said.
+// fillFrom renders a redemption from its record, request details and order.
 func (e *Offers) fillFrom(b *renderBuffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, said []byte, order *wire.OrderCalculated, look *shard.Look) error {
 	v := e.core.Catalog.View()
 	*out = wire.Redemption{
@@ -82,8 +81,8 @@ func (e *Offers) idAndOrder(b *renderBuffer, rec *shard.Record, order *wire.Orde
 	return b.id(e, coupon.PrefixRedemption, formerID(rec, rec.ID))
 }
 
-// fillAmount renders what was taken from a card. Nothing else has an amount: what a
-// discount took off stands in the order, and receipts print an amount for it.
+// fillAmount sets the amount charged to a card. A discount has none, because it appears in the
+// order and receipts would print it.
 func fillAmount(out *wire.Redemption, rec *shard.Record) {
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.Amount = wire.Some(rec.Gift)
@@ -91,10 +90,10 @@ func fillAmount(out *wire.Redemption, rec *shard.Record) {
 	}
 }
 
-// rolledBack adds what rollbacks did to the redemption since.
+// rolledBack adds the effect of later rollbacks.
 func (e *Offers) rolledBack(g *core.ShardGroup, rec *shard.Record, out *wire.Redemption) error {
 	if rec.ID.Seq == 0 {
-		return nil // it never happened
+		return nil // a dry run
 	}
 	var back shard.Record
 	if ok, err := storedReversal(g, shard.KindRollback, rec, &back); !ok {
@@ -108,7 +107,7 @@ func (e *Offers) rolledBack(g *core.ShardGroup, rec *shard.Record, out *wire.Red
 	if back.Flags&shard.RecordEnd != 0 {
 		out.Status = wire.StatusRolledBack
 	}
-	if by, ok := back.Replaced(); ok { // whoever sums up what stands has what replaced it instead
+	if by, ok := back.Replaced(); ok { // totals should count the replacement instead
 		if by.Next == (coupon.ID{}) {
 			by.Next = by.By // the code has left the order
 		}
@@ -117,16 +116,15 @@ func (e *Offers) rolledBack(g *core.ShardGroup, rec *shard.Record, out *wire.Red
 	return nil
 }
 
-// MetadataOr copies what an answer shows, so that nobody who holds an answer
-// holds a piece of the journal.
+// MetadataOr returns a copy of raw, or {} if empty, so that responses never alias the journal.
 func MetadataOr(raw []byte) wire.Raw {
 	if len(raw) == 0 {
 		return wire.Raw("{}")
 	}
-	return append(wire.Raw(nil), raw...) // raw may be the journal's own
+	return append(wire.Raw(nil), raw...)
 }
 
-// Channel is by whom something was redeemed or rolled back: a key, or a member of the team.
+// Channel identifies the API key or team member behind a redemption or rollback.
 func (e *Offers) Channel(c *core.Call, v catalog.View, actor uint32) wire.Channel {
 	ch := wire.Channel{ID: "embedded", Type: "API"}
 	if k := v.Key(actor); k != nil {
@@ -159,7 +157,7 @@ func (e *Offers) renderCustomer(b *renderBuffer, project uint32, id coupon.ID) *
 	return out
 }
 
-// OrderOf renders the order of a redemption's record; nil when it had none.
+// OrderOf renders a redemption's order, or nil if it has none.
 func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) { return renderOrder(nil, rec) }
 
 func renderOrder(b *renderBuffer, rec *shard.Record) (*wire.OrderCalculated, error) {
@@ -193,8 +191,7 @@ func renderOrder(b *renderBuffer, rec *shard.Record) (*wire.OrderCalculated, err
 	return out, nil
 }
 
-// orderHead is what a record has of an order besides amounts and lines; false when there
-// was no order.
+// orderHead renders an order without amounts and lines. It returns false if rec has none.
 func orderHead(b *renderBuffer, rec *shard.Record) (wire.OrderCalculated, bool) {
 	status := shard.DetailOf(rec.Details, shard.TagOrderStatus)
 	return wire.OrderCalculated{
@@ -214,8 +211,7 @@ func storedItems(rec *shard.Record) ([]wire.OrderItem, error) {
 	return wire.DecodeItems(raw)
 }
 
-// giftLines computes what a card's credits mean for the order: they pay for the
-// whole, line by line in proportion, each in coins that people can pay.
+// giftLines spreads a card payment proportionally over the lines, in whole coins.
 func giftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
 	o := promo.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin(), CardsInCoins: true}
 	for i := range items {
@@ -224,8 +220,7 @@ func giftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
 	promo.ApplyGift(rec.Money(), &o, res)
 }
 
-// discountLines reads the discount back from the record, where it was written
-// line by line.
+// discountLines restores per-line discounts from rec.
 func discountLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
 	*res = promo.Result{Lines: slices.Grow(res.Lines[:0], len(items)), HasOrder: true, Amount: rec.Order, InitialAmount: rec.Order,
 		DiscountAmount: rec.Discount, TotalDiscountAmount: rec.Applied,
@@ -249,7 +244,7 @@ func discountLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result)
 	}
 }
 
-// fillOrder copies the amounts of an evaluation into an order of an answer.
+// fillOrder copies evaluated amounts into a response order.
 func fillOrder(out *wire.OrderCalculated, r *promo.Result) {
 	out.Amount, out.InitialAmount = r.Amount, wire.Some(r.InitialAmount)
 	out.TotalDiscountAmount, out.TotalAmount = r.TotalDiscountAmount, r.TotalAmount
@@ -261,8 +256,8 @@ func fillOrder(out *wire.OrderCalculated, r *promo.Result) {
 	}
 }
 
-// fillItem renders a line. Its applied discount is its own: clients add the order's to
-// those of the lines. The total one has the line's share of the order's, too.
+// fillItem renders a line. Its applied discount excludes its share of the order discount, which
+// clients add themselves. Its total includes it.
 func fillItem(out *wire.OrderItemCalculated, it *wire.OrderItem, l *promo.Line) {
 	out.OrderItem = *it
 	out.Object, out.AppliedPaymentAmount = "order_item", wire.Opt[int64]{}

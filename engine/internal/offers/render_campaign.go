@@ -72,8 +72,8 @@ func (e *Offers) RenderCampaignVoucher(c *catalog.Campaign) *wire.CampaignVouche
 	return out
 }
 
-// shownCodeConfig is how the codes of a campaign are drawn, with what it left to the defaults:
-// strict clients require length, charset and pattern.
+// shownCodeConfig returns a code format with defaults filled in. Strict clients require length,
+// charset and pattern.
 func shownCodeConfig(stored []byte) *wire.CodeConfig {
 	out := new(wire.CodeConfig)
 	if len(stored) > 0 && json.Unmarshal(stored, out) != nil {
@@ -93,7 +93,6 @@ func shownCodeConfig(stored []byte) *wire.CodeConfig {
 	return out
 }
 
-// customerAnswer renders a customer with its counters.
 func (e *Offers) customerAnswer(id coupon.ID, c *wire.Customer, created, updated int64) *wire.CustomerAnswer {
 	out := &wire.CustomerAnswer{ID: e.CustomerID(id), SourceID: c.SourceID, Name: c.Name, Description: c.Description,
 		Email: c.Email, Phone: c.Phone, Birthdate: c.Birthdate, Birthday: c.Birthday,
@@ -103,7 +102,7 @@ func (e *Offers) customerAnswer(id coupon.ID, c *wire.Customer, created, updated
 	if updated == created {
 		out.UpdatedAt = 0
 	}
-	a := c.Address // there even when it is empty: shops read its fields without a look at it
+	a := c.Address // always present, since clients dereference it unchecked
 	out.Address = &a
 	return out
 }

@@ -12,10 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What the server has done by itself is in the journal by ids alone (shard.Deed). Codes and texts are looked up when somebody
-// reads it, so those of an erased customer do not come back.
+// Automated actions (shard.Deed) store only IDs. Codes and strings are resolved on read, so an
+// erased customer's data does not reappear.
 
-// CodeOfDeed looks at the code that a deed is about; none is found for one that is about none.
+// CodeOfDeed looks up an action's code. Found is false if it has none.
 func (e *Offers) CodeOfDeed(rec *shard.Record, d *shard.Deed) (*shard.CodeView, error) {
 	var l shard.Look
 	codes := d.Code
@@ -35,7 +35,7 @@ func (e *Offers) CodeOfDeed(rec *shard.Record, d *shard.Deed) (*shard.CodeView, 
 	return &l.View, nil
 }
 
-// CardOfDeed reads the order and the gift card that a deed is about.
+// CardOfDeed returns an action's order record and sold gift card.
 func (e *Offers) CardOfDeed(d *shard.Deed) (*shard.Record, *shard.SoldCard, error) {
 	sale := new(shard.Record)
 	if ok, err := Event(e.core.ShardOf(d.Sale.Slot), d.Sale, sale); !ok {
@@ -48,28 +48,29 @@ func (e *Offers) CardOfDeed(d *shard.Deed) (*shard.Record, *shard.SoldCard, erro
 	return sale, &cards[d.Card], nil
 }
 
-// CardPagesAt begins the paths of the pages of gift cards.
+// CardPagesAt is the path prefix of gift card pages.
 const CardPagesAt = "/gift-cards/"
 
-// NameOfCardPage names the page of a card that an order has sold. Browsers open it without a key, so the name is signed.
+// NameOfCardPage returns the name of a sold card's page. It is signed, because browsers open it
+// without an API key.
 func (e *Offers) NameOfCardPage(order coupon.ID, card int64) string {
 	name := fmt.Sprintf("%s_%d", strings.TrimPrefix(e.core.Secret.FormatID(coupon.PrefixOrder, order), coupon.PrefixOrder), card+1)
 	return name + "_" + e.pictureSignature(CardPagesAt+name)
 }
 
-// StopPagesAt begins the paths of the pages on which customers end messages.
+// StopPagesAt is the path prefix of unsubscribe pages.
 const StopPagesAt = "/stop/"
 
-// NameOfStopPage names that of a customer. It is signed, too.
+// NameOfStopPage returns the signed name of a customer's unsubscribe page.
 func (e *Offers) NameOfStopPage(customer coupon.ID) string {
 	name := strings.TrimPrefix(e.CustomerID(customer), coupon.PrefixCustomer)
 	return name + "_" + e.pictureSignature(StopPagesAt+name)
 }
 
-// AddressOf is that of a path in an answer or an event, as those of pictures are.
+// AddressOf returns the public URL of a path.
 func (e *Offers) AddressOf(path string) string { return strings.TrimSuffix(e.PublicURL, "/") + path }
 
-// deedData fills in what the event of a deed says.
+// deedData fills in the event data of an automated action.
 func (e *Offers) deedData(rec *shard.Record, d *shard.Deed, out *wire.EventData) error {
 	out.Channel = d.Channel
 	if m := e.core.Catalog.View().Campaign(d.Campaign); m != nil {
@@ -107,20 +108,20 @@ func (e *Offers) deedData(rec *shard.Record, d *shard.Deed, out *wire.EventData)
 	return nil
 }
 
-// BudgetSteps are the per cents of a budget at which somebody is told, the highest first.
+// BudgetSteps are the budget percentages that trigger an alert, highest first.
 var BudgetSteps = [...]int64{100, 80, 50}
 
-// BudgetStep is the highest that is reached; 0 for none.
+// BudgetStep returns the highest step reached, or 0.
 func BudgetStep(used, most int64) int64 {
 	for _, step := range BudgetSteps {
-		if min(used, most)*100 >= step*most { // an amount has 53 bits
+		if min(used, most)*100 >= step*most { // amounts have 53 bits, so this cannot overflow
 			return step
 		}
 	}
 	return 0
 }
 
-// cardData fills in what is said of a gift card that was sold.
+// cardData fills in the event data of a sold gift card.
 func (e *Offers) cardData(d *shard.Deed, out *wire.EventData) error {
 	sale, card, err := e.CardOfDeed(d)
 	if err != nil {

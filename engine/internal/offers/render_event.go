@@ -16,7 +16,8 @@ import (
 )
 
 func (e *Offers) CatalogEvent(c *core.Call, v catalog.View, r *catalog.Record) (wire.Event, bool) {
-	if !strings.HasPrefix(r.Kind, "campaign.") || !slices.Contains(wire.EventTypes(), r.Kind) { // others are for the audit log
+	// others appear only in the audit log
+	if !strings.HasPrefix(r.Kind, "campaign.") || !slices.Contains(wire.EventTypes(), r.Kind) {
 		return wire.Event{}, false
 	}
 	p := v.Project(r.Project)
@@ -24,7 +25,7 @@ func (e *Offers) CatalogEvent(c *core.Call, v catalog.View, r *catalog.Record) (
 		By: e.whoDid(c, v, cmp.Or(r.Actor, core.ActorServer)), CreatedAt: wire.Time(r.Stamp), Data: wire.EventData{CampaignID: r.Object}}, true
 }
 
-// EventOf renders a journal record; false for one that is no event.
+// EventOf renders a journal record, or returns false if it is not an event.
 func (e *Offers) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (wire.Event, bool) {
 	kind, ok := eventType(rec)
 	if !ok {
@@ -33,7 +34,7 @@ func (e *Offers) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (w
 	return e.eventAs(c, g, rec, kind)
 }
 
-// eventAs renders a record as an event of a type; false where its project is gone.
+// eventAs renders rec with a given type. It returns false if the project is gone.
 func (e *Offers) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool) {
 	v := e.core.Catalog.View()
 	p := v.Project(rec.Project)
@@ -48,7 +49,7 @@ func (e *Offers) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, ki
 	return ev, true
 }
 
-// EventData names what a record is about, and how much it moved.
+// EventData returns the IDs and amounts of a record's event.
 func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData) {
 	if m := v.Campaign(rec.Campaign); m != nil {
 		d.CampaignID = m.ID
@@ -114,7 +115,8 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 	return d
 }
 
-// moneyOfOrder says what a shop that gets no answer, since it asks by a queue, has to refund or to ask for, and for which order.
+// moneyOfOrder adds the order and its refund or amount due, for queue clients, which get no
+// response.
 func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
 	of := rec
 	switch due, changed := duesOf(rec); {
@@ -139,7 +141,7 @@ func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) erro
 	return nil
 }
 
-// amountOfEvent is what a record took or gave back, in its currency: for a loyalty card the points, also where they paid.
+// amountOfEvent returns rec's amount in its currency. For a loyalty card that is always points.
 func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
 	if rec.Flags&shard.RecordIsGift != 0 {
 		return wire.Some(rec.Gift)
@@ -147,8 +149,8 @@ func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
 	return wire.Some(rec.Gift + discount)
 }
 
-// eventVoucher names the code that an event is about. Those of an order as a whole, which
-// come before those of its codes, are about none.
+// eventVoucher adds an event's code. Order-level events, which precede those of their codes, have
+// none.
 func (e *Offers) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) {
 	switch rec.Kind {
 	case shard.KindImport, shard.KindCustomer, shard.KindForget, shard.KindOrder, shard.KindOrderRollback, shard.KindReturn,
@@ -165,8 +167,7 @@ func (e *Offers) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.Eve
 	d.VoucherID, d.Code = e.voucherOf(g, rec)
 }
 
-// voucherOf names the code that a record is about; one of which nothing is left has an id
-// only.
+// voucherOf returns the ID and text of rec's code. A purged code has only an ID.
 func (e *Offers) voucherOf(g *core.ShardGroup, rec *shard.Record) (id, code string) {
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
@@ -182,19 +183,21 @@ func eventType(rec *shard.Record) (string, bool) {
 		if _, changed := duesOf(rec); changed {
 			return wire.EventOrderUpdated, true
 		}
-		return wire.EventRedemptionSucceeded, rec.GoesOnFrom() == coupon.ID{} // else the code was there before the order changed
+		// not for a code retained by an order change
+		return wire.EventRedemptionSucceeded, rec.GoesOnFrom() == coupon.ID{}
 	case shard.KindReturn:
 		return wire.EventGoodsReturned, true
 	case shard.KindRollback, shard.KindOrderRollback:
 		if by, replaced := rec.Replaced(); replaced && by.Next != (coupon.ID{}) {
-			return "", false // the code stays with the order
+			return "", false // retained by an order change
 		}
 		if rec.Flags&(shard.RecordChild|shard.RecordEnd) == shard.RecordChild {
 			return wire.EventGoodsReturned, true // the code stays used
 		}
 		return wire.EventRollbackSucceeded, true
 	case shard.KindCreate:
-		return wire.EventVoucherCreated, !shard.HasField(rec.Details, shard.TagTier) // the catalog tells of tiers
+		// tier events come from the catalog
+		return wire.EventVoucherCreated, !shard.HasField(rec.Details, shard.TagTier)
 	case shard.KindImport:
 		return wire.EventVouchersGenerated, true
 	case shard.KindEnable:
@@ -235,7 +238,7 @@ func eventType(rec *shard.Record) (string, bool) {
 	return "", false
 }
 
-// eventOfMessage is what the server has done by itself, or has refused to a queue.
+// eventOfMessage returns the type of an automated action or rejected queue message.
 func eventOfMessage(rec *shard.Record) (string, bool) {
 	if deed, ok := rec.Deed(); ok {
 		return deed.Event, true
@@ -243,7 +246,6 @@ func eventOfMessage(rec *shard.Record) (string, bool) {
 	return wire.EventMessageRefused, shard.HasField(rec.Details, shard.TagReason)
 }
 
-// eventOfSale is what became of an order.
 func eventOfSale(rec *shard.Record) string {
 	before := rec.Before()
 	switch {
@@ -257,7 +259,6 @@ func eventOfSale(rec *shard.Record) string {
 	return wire.EventOrderUpdated
 }
 
-// eventOfPending is what became of pending points.
 func eventOfPending(rec *shard.Record) string {
 	switch {
 	case rec.Ref == (coupon.ID{}):

@@ -10,20 +10,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// IsPromotion reports a campaign whose codes are those of tiers, and no vouchers.
+// IsPromotion reports whether c has tiers instead of vouchers.
 func IsPromotion(c *catalog.Campaign) bool {
 	return c != nil && c.CampaignType == wire.CampaignPromotion
 }
 
-// renderTier renders a promotion tier with what was taken of it so far.
+// renderTier renders a tier with its usage.
 func (e *Offers) renderTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
 	out := e.describeTier(v, d)
 	out.Summary = e.tierSummary(v, d)
 	return out
 }
 
-// describeTier renders a tier without its counters. Of one that cannot be read here the id is
-// known alone.
+// describeTier renders a tier without usage. An unreadable one has no content.
 func (e *Offers) describeTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
 	out := &wire.PromotionTier{ID: d.ID, Metadata: MetadataOr(nil), CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionTier,
 		ValidationAssignment: wire.NoAssignments()}
@@ -55,7 +54,6 @@ func (e *Offers) describeTier(v catalog.View, d *catalog.Document) *wire.Promoti
 	return out
 }
 
-// tierSummary reads what a tier has counted.
 func (e *Offers) tierSummary(v catalog.View, d *catalog.Document) *wire.PromotionSummary {
 	out := new(wire.PromotionSummary)
 	ref := e.Hashed(v.Project(d.Project), []byte(d.ID))
@@ -73,7 +71,6 @@ func (e *Offers) tierSummary(v catalog.View, d *catalog.Document) *wire.Promotio
 	return out
 }
 
-// renderTiers is the list of tiers in the answer of a campaign.
 func (e *Offers) renderTiers(v catalog.View, c *catalog.Campaign) *wire.CampaignTiers {
 	out := &wire.CampaignTiers{Object: "list", DataRef: wire.ListTiers, Tiers: []wire.PromotionTier{}}
 	for _, d := range e.tiersOf(v, c.Ordinal) {
@@ -83,8 +80,7 @@ func (e *Offers) renderTiers(v catalog.View, c *catalog.Campaign) *wire.Campaign
 	return out
 }
 
-// withTier adds to the details of a redemption the name that its tier has now: the tier may be
-// gone when the redemption is shown.
+// withTier stores the tier's name with the redemption, since the tier may be deleted later.
 func (ev *Evaluation) withTier(details []byte, p *part) []byte {
 	if p.promotion == nil {
 		return details
@@ -92,7 +88,7 @@ func (ev *Evaluation) withTier(details []byte, p *part) []byte {
 	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, p.promotion.Name...))
 }
 
-// tierThen renders the tier that a record is about, as far as it is known; nil for a voucher.
+// tierThen renders rec's tier as far as it is known, or nil for a voucher.
 func (e *Offers) tierThen(v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
 	campaign := v.Campaign(rec.Campaign)
 	if !IsPromotion(campaign) {
@@ -111,7 +107,7 @@ func (e *Offers) tierThen(v catalog.View, g *core.ShardGroup, rec *shard.Record)
 	return out
 }
 
-// tierID is the id of the tier that a record of a promotion is about: the text of its code.
+// tierID returns the ID of rec's tier, which is the text of its code.
 func (e *Offers) tierID(g *core.ShardGroup, rec *shard.Record) string {
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)

@@ -8,10 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// voucherThen renders the voucher of a record with the counters as they were
-// after it, and the discount and the limits of then, so that a retry shows what the first answer showed. What describes the
-// voucher and decides nothing any more is in no record: metadata, dates, category,
-// information and holder are those of now. l is memory to look with.
+// voucherThen renders rec's voucher with its counters, discount and limits as of rec, so that a
+// retry matches the first response. Metadata, dates, category, info and owner are current, since
+// records do not store them. l is scratch space.
 func (e *Offers) voucherThen(b *renderBuffer, v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) *wire.Voucher {
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, l)
 	if !l.View.Found {
@@ -21,7 +20,7 @@ func (e *Offers) voucherThen(b *renderBuffer, v catalog.View, g *core.ShardGroup
 	l.View.Balance, l.View.Debt = netBalance(rec)
 	switch {
 	case rec.Kind == shard.KindRedeem:
-		l.View.Disabled = false // else it would have been refused; that it was deleted since is told
+		l.View.Disabled = false // it was enabled then; a later deletion is still shown
 	case rec.Flags&shard.RecordShown != 0:
 		l.View.Disabled, l.View.Deleted = rec.Flags&shard.RecordOff != 0, rec.Flags&shard.RecordGone != 0
 	}
@@ -33,7 +32,7 @@ func (e *Offers) voucherThen(b *renderBuffer, v catalog.View, g *core.ShardGroup
 	if l.View.Updated > rec.Stamp {
 		withoutSums(out)
 	}
-	out.Redemption.LockedQuantity = wire.Opt[int64]{} // what sessions hold is of now, not of then
+	out.Redemption.LockedQuantity = wire.Opt[int64]{} // reservations at that time are unknown
 	if out.Gift != nil {
 		out.Gift.LockedBalance = wire.Opt[int64]{}
 	}
@@ -45,8 +44,8 @@ func (e *Offers) voucherThen(b *renderBuffer, v catalog.View, g *core.ShardGroup
 	return out
 }
 
-// withoutSums leaves out what a card was issued with, and what follows from that: it may
-// have been topped up since the moment that the rest is of.
+// withoutSums omits a card's issued total and derived fields, which a later top-up may have
+// changed.
 func withoutSums(out *wire.Voucher) {
 	unknown := wire.Opt[int64]{}
 	out.Redemption.RedeemedAmount, out.Redemption.RedeemedPoints = unknown, unknown
@@ -58,7 +57,7 @@ func withoutSums(out *wire.Voucher) {
 	}
 }
 
-// RenderVoucher renders a code. It copies what it shows.
+// RenderVoucher renders a code. The result does not alias it.
 func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher {
 	return e.renderVoucher(nil, v, code)
 }
@@ -111,7 +110,7 @@ func (e *Offers) renderVoucher(b *renderBuffer, v catalog.View, code *shard.Code
 	return out
 }
 
-// ownDates are the code's own, or those of its campaign.
+// ownDates returns the code's dates, or else its campaign's.
 func ownDates(code *shard.CodeView, c *catalog.Campaign) (start, end wire.Time) {
 	if code.Mask&shard.SpecFrom != 0 {
 		start = wire.Time(code.From)
@@ -139,7 +138,7 @@ func redemptionSummary(url string, code *shard.CodeView) wire.RedemptionSummary 
 }
 
 func giftOf(code *shard.CodeView, c *catalog.Campaign) *wire.Gift {
-	issued := max(code.Issued, 0) // a refund of the past can be taken off, and was never issued
+	issued := max(code.Issued, 0) // negative after debiting the refund of an imported payment
 	out := &wire.Gift{
 		Amount: wire.Some(issued), Balance: wire.Some(code.Balance), Debt: code.Debt,
 		SubtractedAmount: wire.Some(issued - code.Balance), LockedBalance: wire.Some(code.ReservedBalance),

@@ -10,15 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A retry gets the stored outcome, whatever the state says now (P3). The machines
-// look for the receipt before anything else; but what the engine asks of the state
-// before it proposes (is the campaign there, has the pattern room, who is the
-// holder) may have changed since the first attempt. So no such refusal goes out,
-// and no such check writes anything, before the receipt was looked for here. That
-// look only chooses the way: whether a command takes effect is the machine's word.
+// A retry gets the stored outcome regardless of the current state (P3). The state machines check
+// receipts first, but the engine's own prechecks may fail on a retry. They therefore neither reject
+// nor write before looking for the receipt. Only the state machine decides whether a command takes
+// effect.
 
-// CampaignForJob finds the campaign that a job is for. With a key it may be one
-// that was deleted after the job was put: then the catalog has the receipt.
+// CampaignForJob finds a job's campaign. A keyed retry also finds one deleted since, through the
+// catalog's receipt.
 func (e *Offers) CampaignForJob(ctx context.Context, c *core.Call, ref, kind string) (*catalog.Campaign, error) {
 	campaign, err := e.FindCampaign(ctx, c, ref, core.RoleUser)
 	if err == nil && IsPromotion(campaign) {
@@ -34,8 +32,7 @@ func (e *Offers) CampaignForJob(ctx context.Context, c *core.Call, ref, kind str
 	return gone, nil
 }
 
-// stored answers from a code's receipt: the code as it is, or a conflict when the
-// key came with another request.
+// stored replays a code's receipt with the code's current state, or returns a key conflict.
 func (e *Offers) stored(c *core.Call, g *core.ShardGroup, rec *shard.Record, fingerprint uint64) (*wire.Voucher, error) {
 	if err := SameRequest(c, rec, fingerprint); err != nil {
 		return nil, err

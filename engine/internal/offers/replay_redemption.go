@@ -11,22 +11,19 @@ import (
 	"github.com/scrip-engine/scrip/staff"
 )
 
-// A stored outcome is told again for as long as it is true (P3). Once a redemption was
-// rolled back its success is not: who paid, had the payment fail, gave the code back and
-// pays again with the same key would let goods go for a code that is unused. So
+// A redemption is replayed only while it remains in effect (P3). Otherwise a shop that rolls back
+// after a failed payment and retries with the same key would ship an order on an unused code.
 //
-//   - what was rolled back is already_rolled_back, and only another key redeems again;
-//     a key from the body is free then, and the request is decided anew;
-//   - of several codes that were redeemed together one is enough for that, since the
-//     discount that the answer promises is no longer taken. The others stay redeemed,
-//     and a key from the body stays theirs, until all are rolled back;
-//   - a part of a card's credits, or goods, that came back leave the redemption standing.
+//   - A rolled back redemption yields already_rolled_back and needs a new key. A key derived from
+//     the body is freed instead, and the request is decided again.
+//   - Rolling back one code of a stack has the same error, since the promised discount no longer
+//     applies. A derived key is freed only once all are rolled back.
+//   - Partial refunds and returns leave the redemption in effect.
 //
-// Rollbacks are never undone. So what is read here, after the receipt and after the proof
-// that came before it, was so at an instant within the request (P1).
+// Rollbacks are permanent, so reading them after leadership confirmation and the receipt is
+// linearizable (P1).
 
-// replay answers from the receipt: the stored outcome, or a conflict. Not known means that
-// the key has become free.
+// replay returns the stored outcome or a conflict. If known is false, the key is free again.
 func (co *checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
 	switch {
 	case co.paid.repeated && co.ev.costs(rec) != rec.Order && !costsUnknown(rec):
@@ -34,7 +31,7 @@ func (co *checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, er
 	case !co.paid.repeated && !co.sameRequest(rec):
 		return reply, true, co.conflict(rec, "")
 	}
-	if rec.Flags&shard.RecordChild != 0 { // found by its order: the answer is that of the whole
+	if rec.Flags&shard.RecordChild != 0 { // found by order; respond with the parent
 		if ok, err := Event(co.group, rec.Ref, &co.buf.record); !ok {
 			return reply, true, HistoryError(co.C, err)
 		}
@@ -55,8 +52,8 @@ func (ld *loader) replayed(reply *shard.Reply) (known bool, err error) {
 	return ld.stands(&ld.buf.record)
 }
 
-// conflict refuses another request than the one that left the record, and says which that was to whom may see it. What
-// public keys are told stays as it is: whoever tries keys would learn who bought something.
+// conflict returns a key conflict that names the original redemption, if the caller may see it.
+// Public keys get no details, or guessing keys would reveal purchases.
 func (ld *loader) conflict(rec *shard.Record, why string) error {
 	caller := &ld.C.Caller
 	if core.AsShopper(ld.C) != nil || !caller.May(staff.Redemptions, staff.Read) && (caller.Staff != 0 || !caller.May(staff.RollBack, staff.Change)) {
@@ -81,13 +78,15 @@ func (ld *loader) conflict(rec *shard.Record, why string) error {
 	return core.Refused(ld.C, coupon.KeyConflict, details+". "+why+". To roll back: POST /v1/redemptions/"+first+path)
 }
 
-// stands refuses what was rolled back. False without an error: its key is free again.
+// stands rejects the replay of a rolled back redemption. False with a nil error means that the key
+// is free again.
 func (ld *loader) stands(rec *shard.Record) (bool, error) {
 	if ld.req.Past && rec.IsPast() {
-		return true, nil // it has happened, whatever became of it
+		return true, nil // imports always replay
 	}
 	several := rec.Kind == shard.KindOrder
-	if _, isChange := duesOf(rec); several != (ld.several() || isChange) { // an order of the first release, of which the amount alone is known
+	// first-release records are matched by amount alone
+	if _, isChange := duesOf(rec); several != (ld.several() || isChange) {
 		return true, ld.conflict(rec, "")
 	}
 	ids := []coupon.ID{rec.ID}
@@ -95,7 +94,7 @@ func (ld *loader) stands(rec *shard.Record) (bool, error) {
 		ids = shard.Children(nil, rec)
 	}
 	back, err := rolledBack(ld.group, ids)
-	// One command may have given all of them back while they were read one by one.
+	// A concurrent command may roll back all of them between these reads.
 	for again := -1; err == nil && back != 0 && back != len(ids) && back != again; {
 		again = back
 		back, err = rolledBack(ld.group, ids)
@@ -117,8 +116,8 @@ func (ld *loader) stands(rec *shard.Record) (bool, error) {
 	return true, refusal
 }
 
-// rolledBack counts those of the redemptions of which nothing is left. What its order has replaced when it was changed is
-// asked for by what has its place. A code that has left the order then was not rolled back.
+// rolledBack counts the fully rolled back redemptions, following order changes. A code removed by a
+// change does not count.
 func rolledBack(g *core.ShardGroup, redemptions []coupon.ID) (n int, err error) {
 	var red, back shard.Record
 	for _, id := range redemptions {

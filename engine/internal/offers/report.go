@@ -14,22 +14,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// reportDays is how many days a report has whose question names none.
+// reportDays is the default length of a report.
 const reportDays = 30
 
-// ReportQuery asks for the days From to To, as 2027-01-31, by the clocks of the project. Without
-// To the last one is today; without From there are reportDays.
+// ReportQuery selects the dates From through To, such as 2027-01-31, in the project's time zone. To
+// defaults to today, and From to a span of 30 days.
 type ReportQuery struct{ From, To string }
 
-// CampaignReport sums up a campaign by day. It has everything that was acknowledged before the
-// call.
+// CampaignReport totals a campaign by day, including all writes acknowledged before the call.
 func (e *Offers) CampaignReport(ctx context.Context, c core.Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
 	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	p := ProjectOf(&c, e.core.Catalog.View())
-	zone := e.ZoneOf(p, new(catalog.Campaign)) // the project's, also where the campaign has its own
+	zone := e.ZoneOf(p, new(catalog.Campaign)) // the project's, even if the campaign has its own
 	edges, err := e.daysOf(&c, &q, zone)
 	if err != nil {
 		return nil, err
@@ -74,8 +73,7 @@ func dateOf(at int64, zone *time.Location) string {
 	return time.UnixMilli(at).In(zone).Format(time.DateOnly)
 }
 
-// daysOf fills in what a question leaves open, and returns when its days begin, and when the last
-// one ends.
+// daysOf fills in q's defaults and returns the boundaries of its days.
 func (e *Offers) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]int64, error) {
 	last, err := e.dayNamed(c, "to", q.To, zone, e.core.Clock.UnixMilli())
 	if err != nil {
@@ -102,25 +100,25 @@ func (e *Offers) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]in
 	return edges, nil
 }
 
-// dayNamed is a day by its name, or the one of an instant where there is none.
+// dayNamed parses a date. An empty name yields the day of the fallback time.
 func (e *Offers) dayNamed(c *core.Call, field, name string, zone *time.Location, or int64) (promo.Interval, error) {
 	if name != "" {
 		day, err := time.ParseInLocation(time.DateOnly, name, zone)
 		if err != nil || day.Year() < 1971 || day.Year() > 9000 {
 			return promo.Interval{}, core.Field(c, wire.KeyInvalidQueryParams, field, "must be a date such as 2027-01-31")
 		}
-		or = day.Add(12 * time.Hour).UnixMilli() // whatever the clocks do at midnight
+		or = day.Add(12 * time.Hour).UnixMilli() // noon is safe from DST changes
 	}
 	day, _ := promo.Day.At(or, zone)
 	return day, nil
 }
 
-// refusalRowsDays is for how many days the refusals are asked at once, by the hour: thirty
-// reasons of two operations have less rows than one answer may have.
+// refusalRowsDays bounds the days per hourly query, so that 30 reasons and two operations fit the
+// row limit.
 const refusalRowsDays = 6
 
-// addRefusals counts what was refused on each day. Counters are by steps of an hour, or less where
-// the zone's midnight is at another minute.
+// addRefusals counts each day's declines. It uses hourly steps, or shorter ones if local midnight
+// is not on the hour.
 func (e *Offers) addRefusals(ctx context.Context, c *core.Call, campaign *catalog.Campaign, edges []int64, out *wire.CampaignReport) error {
 	step := int64(60)
 	for _, at := range edges {

@@ -10,7 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// DiscountCosts says what discounts have cost on some days, by campaign. It has everything that was acknowledged before the call.
+// DiscountCosts totals discount costs by campaign, including all writes acknowledged before the
+// call.
 func (e *Offers) DiscountCosts(ctx context.Context, c core.Call, q ReportQuery) (*wire.DiscountCosts, error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {

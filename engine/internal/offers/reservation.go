@@ -14,31 +14,29 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// session is a reservation as a request names it.
+// session is a request's reservation.
 type session struct {
 	key  string
-	name coupon.Hash // for the shard; zero for none
-	most int64       // how many a customer may have; 0 for a session that is used up
+	name coupon.Hash // hashed key; zero for none
+	most int64       // per-customer limit; 0 if the request consumes the session
 	ask  *wire.Session
-	// until is when it ends, once it is made; replicated time.
+	// until is its expiration in replicated time, once created.
 	until int64
-	// paying: the reservation is not to be taken over, and all nodes can read that.
+	// paying protects it from takeover. It is set only if every node supports that.
 	paying bool
-	// tookOver has a bit for each code that the request has asked other sessions for.
+	// tookOver has a bit for each code whose takeover was attempted.
 	tookOver uint32
 }
 
-// reserves reports a validation that is to make the session, not a redemption that
-// uses it up.
+// reserves reports whether the request creates the session instead of consuming it.
 func (s *session) reserves() bool { return s.most != 0 }
 
-// SessionName is what the shard knows a session by.
+// SessionName hashes a session key for the shard.
 func (e *Offers) SessionName(project uint32, key string) coupon.Hash {
 	b := binary.LittleEndian.AppendUint32([]byte("scrip/1/session"), project)
 	return e.core.Secret.KeyHash(append(b, key...))
 }
 
-// sessionSaid reads the session of the request. Without a key there is nothing to use up.
 func (ld *loader) sessionSaid() session {
 	ask := ld.req.Session
 	if ask == nil || ask.Key == "" {
@@ -47,8 +45,7 @@ func (ld *loader) sessionSaid() session {
 	return session{key: ask.Key, name: ld.E.SessionName(ld.C.Caller.Project, ask.Key), ask: ask}
 }
 
-// reserve makes the session one that is to be made, under a new key where the request
-// has none.
+// reserve marks the session for creation, generating a key if necessary.
 func (ld *loader) reserve() error {
 	s := &ld.session
 	if s.ask == nil {
@@ -56,7 +53,7 @@ func (ld *loader) reserve() error {
 	}
 	if s.key == "" {
 		var random [16]byte
-		_, _ = rand.Read(random[:]) // it never fails
+		_, _ = rand.Read(random[:])
 		s.key = coupon.PrefixSession + strings.ToLower(base32.HexEncoding.WithPadding(base32.NoPadding).EncodeToString(random[:]))
 		s.name = ld.E.SessionName(ld.C.Caller.Project, s.key)
 	}
@@ -64,8 +61,8 @@ func (ld *loader) reserve() error {
 	return nil
 }
 
-// lasts is for how many milliseconds the session holds: as long as the request asks, and
-// no longer than each campaign allows and each code can be redeemed.
+// lasts returns the session's duration in milliseconds: as requested, capped by each campaign's
+// maximum and each code's expiration.
 func (ev *Evaluation) lasts() int64 {
 	millis := ev.mayLast()
 	for _, p := range ev.chosen {
@@ -76,7 +73,7 @@ func (ev *Evaluation) lasts() int64 {
 	return millis
 }
 
-// mayLast is lasts where no code ends before that.
+// mayLast is Evaluation.lasts without the expiration cap.
 func (ev *Evaluation) mayLast() int64 {
 	most := int64(coupon.SessionSecondsDefault)
 	for i, p := range ev.chosen {
@@ -94,8 +91,8 @@ func (ev *Evaluation) mayLast() int64 {
 	return most * 1000
 }
 
-// ReleaseSession lets go what a session holds of a code. It is done also where nothing
-// is held any more: a session that was over is no error of who lets it go.
+// ReleaseSession releases a session's reservation of one code. It succeeds even if that has
+// expired.
 func (e *Offers) ReleaseSession(ctx context.Context, c core.Call, code, key string) error {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err
@@ -114,7 +111,7 @@ func (e *Offers) ReleaseSession(ctx context.Context, c core.Call, code, key stri
 	return core.Refused(&c, reply.Outcome, "")
 }
 
-// EndSession lets go all that a session holds. It is done also where that is nothing.
+// EndSession releases all of a session's reservations. It succeeds even if there are none.
 func (e *Offers) EndSession(ctx context.Context, c core.Call, key string) error {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err

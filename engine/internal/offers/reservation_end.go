@@ -8,9 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// releaseReserved lets go what sessions hold of a code that was deleted, or where ordinal is
-// shard.NoCode of all codes of a campaign: nobody can redeem it any more, and it would count
-// among the sessions of its customer until their end.
+// releaseReserved releases the reservations of a deleted code or, with shard.NoCode, of a whole
+// campaign. They would otherwise count against their customers until they expire.
 func (e *Offers) releaseReserved(ctx context.Context, c *core.Call, g *core.ShardGroup, campaign uint32, slot uint16, ordinal uint32) error {
 	held := g.State.ReservedCodes(nil, campaign, slot, ordinal)
 	for len(held) > 0 {
@@ -28,9 +27,8 @@ func (e *Offers) releaseReserved(ctx context.Context, c *core.Call, g *core.Shar
 	return nil
 }
 
-// endReservations moves replicated time on where a reservation is over by the clock alone: on
-// a quiet server nothing else does, and the code would be shown as locked. A node that may
-// change nothing shows what it knows.
+// endReservations advances replicated time past expired reservations, which an idle server would
+// keep showing as locked. It is best effort on a node that cannot write.
 func (e *Offers) endReservations(ctx context.Context, c *core.Call) {
 	for _, g := range e.core.Shards {
 		if g.State.NextExpiry() <= e.core.Clock.UnixMilli() {
@@ -45,7 +43,7 @@ func (e *Offers) tickToShow(ctx context.Context, c *core.Call, g *core.ShardGrou
 	}
 }
 
-// findReservedCode is find also for a code that was deleted: a session may still have it.
+// findReservedCode is FindCode including deleted codes, which may still be reserved.
 func (e *Offers) findReservedCode(ctx context.Context, c *core.Call, ref string) (codeRef, *shard.Look, error) {
 	v := e.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
@@ -61,7 +59,7 @@ func (e *Offers) findReservedCode(ctx context.Context, c *core.Call, ref string)
 	return r, l, nil
 }
 
-// ReleaseCard lets go of what sessions have reserved on a card.
+// ReleaseCard releases all reservations on a card.
 func (e *Offers) ReleaseCard(ctx context.Context, c *core.Call, v *shard.CodeView) error {
 	return e.releaseReserved(ctx, c, e.core.ShardOf(v.Slot), 0, v.Slot, v.Ordinal)
 }

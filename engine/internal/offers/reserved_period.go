@@ -5,27 +5,25 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// What a session has reserved before midnight holds good after it, and counts in the day,
-// week or month in which it was reserved: the customer was told that it would be there. An
-// order that has grown since takes more than was promised, and takes all of it now.
+// A reservation remains valid past midnight and counts in the period in which it was made. If the
+// order has since outgrown it, the whole amount counts in the current period.
 
-// counted is one limit in one period, with what is taken of it there.
+// counted is a limit in one period, with its usage.
 type counted struct {
 	limit *limit
 	take  shard.Take
 	meter shard.MeterView
 }
 
-// reservedTake is a limit of which the session has reserved something in a period before this.
+// reservedTake is a limit that the session reserved in an earlier period.
 type reservedTake struct {
-	at        int // among the limits of the code
+	at        int // index in the code's limits
 	then, now counted
-	most      int64 // what it has reserved
+	most      int64 // amount reserved
 }
 
-// findReserved notes what the session has reserved of the limit at a place, in a period that it
-// may have begun in: none lasts longer than a day, which may reach past two midnights where
-// the clocks were put forward.
+// findReserved searches earlier periods for the session's reservation of a limit. A session lasts
+// at most a day, which can span two midnights at a DST change.
 func (ld *loader) findReserved(p *redeemable, at int, subject string) {
 	now := p.limits[at]
 	if now.Period == "" || ld.session.name.IsZero() || ld.session.reserves() {
@@ -45,7 +43,6 @@ func (ld *loader) findReserved(p *redeemable, at int, subject string) {
 	}
 }
 
-// lookReserved reads the meters of what was noted.
 func (ld *loader) lookReserved(p *redeemable) {
 	for i := range p.reserved {
 		k := &p.reserved[i]
@@ -54,8 +51,7 @@ func (ld *loader) lookReserved(p *redeemable) {
 	}
 }
 
-// choosePeriods has the code count where it was reserved, as far as that is enough for what
-// it comes to in this order.
+// choosePeriods counts the code in the reserved period if the reservation covers its cost.
 func (p *part) choosePeriods() {
 	for i := range p.reserved {
 		k := &p.reserved[i]
@@ -67,7 +63,7 @@ func (p *part) choosePeriods() {
 	}
 }
 
-// isReserved reports whether a limit is one that counts in a period before this.
+// isReserved reports whether l belongs to an earlier period.
 func (p *part) isReserved(l *limit) bool {
 	for i := range p.reserved {
 		if p.reserved[i].then.limit == l {

@@ -14,13 +14,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Return takes goods of an order back: it says what the customer gets for them, and gives
-// gift cards and budgets theirs, in one step. The codes stay used; who undoes the order
-// rolls it back. Both may happen to one order, in any sequence: what went back once is
-// not there to go back again.
+// Return computes the refund for returned items and atomically credits gift cards and budgets. The
+// codes stay used; a rollback undoes the order. Returns and rollbacks can be combined in any order,
+// and nothing is refunded twice.
 //
-// What the units are worth is computed here, from the records, and decided by the shard:
-// it takes the command only when no other return came in between.
+// The shard accepts the command only if no other return came in between.
 func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -40,7 +38,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
 	}
 	g := e.core.ShardOf(red.Slot)
-	if _, err := g.Log.ReadIndex(ctx); err != nil { // what is read from here on is no older than the request
+	if _, err := g.Log.ReadIndex(ctx); err != nil { // makes the following reads linearizable
 		return nil, core.Replication(&c, err)
 	}
 	named, err := e.nowKnownAs(ctx, &c, red)
@@ -122,16 +120,16 @@ func policyOf(req *wire.ReturnRequest) promo.Policy {
 	return promo.Keep
 }
 
-// GoodsReturn is one call of Return.
+// GoodsReturn holds the state of one attempt at a return.
 type GoodsReturn struct {
 	E    *Offers
 	C    *core.Call
 	G    *core.ShardGroup
-	Sold *storedOrder // all that was redeemed on the order, see wholeSale
+	Sold *storedOrder // all redemptions on the order; see wholeSale
 	Req  *wire.ReturnRequest
-	// named is what the redemption of the request sold.
+	// named is the redemption that the request names.
 	named *storedOrder
-	order *ShopOrder // nil where the named redemption alone says everything
+	order *ShopOrder // nil if named suffices
 	id    core.Identity
 }
 
@@ -157,8 +155,8 @@ func (r *GoodsReturn) propose(ctx context.Context, named coupon.ID, seen uint64)
 	return r.E.proposeReversal(ctx, r.C, r.G, cmd)
 }
 
-// InsteadOf answers a retry, for which the goods are back already: a refusal stands only
-// when the key has no answer (P3).
+// insteadOf replays the key's receipt, if any, in place of an error that the first attempt may have
+// caused (P3).
 func (r *GoodsReturn) insteadOf(refusal error) (shard.Reply, error) {
 	rec, err := reversalReceipt(r.G, shard.KindReturn, r.Sold.parent.ID, r.id.Key)
 	if err != nil {
@@ -170,7 +168,7 @@ func (r *GoodsReturn) insteadOf(refusal error) (shard.Reply, error) {
 	return shard.Reply{Outcome: coupon.OK, Seq: rec.Seq, Replayed: true}, SameRequest(r.C, rec, r.id.Fingerprint)
 }
 
-// coin is the smallest amount that goes back. Older projects know no coins.
+// coin returns the smallest refundable amount, which is 1 in older projects.
 func (r *GoodsReturn) coin() int64 {
 	p := ProjectOf(r.C, r.E.core.Catalog.View())
 	currency, err := coupon.ParseCurrency(cmp.Or(r.Sold.head.Currency, p.Currency))
@@ -180,7 +178,7 @@ func (r *GoodsReturn) coin() int64 {
 	return currency.Coin()
 }
 
-// Command computes what goes back, from what came back before.
+// Command computes the refund, taking earlier returns into account.
 func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	s, c := r.Sold, r.C
 	if s.isPaidWithPoints() {
@@ -206,7 +204,7 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	back, refusal := sale.Refund(units, r.Req.Rest, policy)
 	switch refusal {
 	case coupon.OK:
-	case coupon.InvalidRollback: // units has seen to the lines
+	case coupon.InvalidRollback: // the lines are already validated
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "rest", "was already returned")
 	default:
 		return nil, HistoryError(c, errSteps)
@@ -233,7 +231,7 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	return q, r.lookBack(q, back.Steps)
 }
 
-// lookBack brings along what the shard needs of archived records.
+// lookBack adds the child rollbacks, with any archived records that the shard needs.
 func (r *GoodsReturn) lookBack(q *shard.Reversal, amounts []int64) error {
 	if r.Sold.parent.Kind == shard.KindOrder && r.G.State.IsArchived(q.Parent) {
 		q.Archived = shard.AppendArchived(nil, r.Sold.parent)
@@ -248,7 +246,7 @@ func (r *GoodsReturn) lookBack(q *shard.Reversal, amounts []int64) error {
 	return nil
 }
 
-// units finds the lines that the request names, and refuses more units than are left.
+// units resolves the requested lines and rejects more units than remain.
 func (r *GoodsReturn) units(done *promo.Refund) ([]int64, error) {
 	res, err := r.Sold.Replay()
 	if err != nil {
@@ -274,9 +272,9 @@ func (r *GoodsReturn) units(done *promo.Refund) ([]int64, error) {
 	return units, nil
 }
 
-// findLine finds the one line that a request names, or says why there is none. A product has an id
-// here and one in the shop, and the order may have one of them where the request has the other:
-// where no line has the names in their own fields, any of its names will do.
+// findLine finds the single requested line, or explains why there is none. If no line matches field
+// by field, any of its IDs may match, since the order and request can mix Scrip's IDs and source
+// IDs.
 func (r *GoodsReturn) findLine(items []promo.Item, asked *wire.ReturnItem) (line int, why string) {
 	exact := func(i int) bool {
 		it := &items[i]
@@ -297,7 +295,7 @@ func (r *GoodsReturn) findLine(items []promo.Item, asked *wire.ReturnItem) (line
 	return line, why
 }
 
-// onlyLine finds the one line that is meant: -1 where there is none.
+// onlyLine returns the single matching line, or -1 if there is none.
 func onlyLine(items []promo.Item, asked *wire.ReturnItem, meant func(i int) bool) (line int, why string) {
 	line = -1
 	for i := range items {

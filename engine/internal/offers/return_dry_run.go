@@ -9,9 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// dryRun answers a return that is not to happen, from the records that it would leave.
-// As with a redemption, a key that was answered before gives that answer: it is what would
-// happen.
+// dryRun simulates a return. A known idempotency key is replayed, as for a real one.
 func (r *GoodsReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*wire.Return, error) {
 	g, c := r.G, r.C
 	switch stored, err := r.answeredBefore(ctx, named); {
@@ -46,7 +44,7 @@ func (r *GoodsReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*
 		switch before, _, err := returnedBefore(g, r.Sold); {
 		case err != nil:
 			return nil, HistoryError(c, err)
-		case before != q.Before: // other goods came back in between
+		case before != q.Before: // a concurrent return
 		case refusal != coupon.OK:
 			return nil, rollbackRefused(c, refusal, id, true)
 		default:
@@ -72,8 +70,7 @@ func (r *GoodsReturn) replay(stored *shard.Record) (*wire.Return, error) {
 	return out, err
 }
 
-// foretell decides as the shard would (shard.applyReversal), and renders the record that it
-// would leave.
+// foretell mirrors shard.applyReversal and renders the record that it would write.
 func (r *GoodsReturn) foretell(q *shard.Reversal) (*wire.Return, coupon.Outcome, error) {
 	parent, now := r.Sold.parent, max(r.E.core.Clock.UnixMilli(), r.G.State.Now())
 	until, err := r.E.rollbackUntil(r.C, r.G, parent.ID)
@@ -91,7 +88,7 @@ func (r *GoodsReturn) foretell(q *shard.Reversal) (*wire.Return, coupon.Outcome,
 	}
 	out.ID, out.Dry = "", true
 	refusal := coupon.AlreadyRolledBack
-	if len(q.Children) == 0 { // all codes were taken off the order
+	if len(q.Children) == 0 { // a change removed all codes
 		refusal = coupon.OK
 	}
 	for i := range q.Children {
@@ -114,8 +111,8 @@ func (r *GoodsReturn) foretell(q *shard.Reversal) (*wire.Return, coupon.Outcome,
 	return out, refusal, nil
 }
 
-// leftOf is how much of an amount a redemption still has to give back, and whether it was
-// given back altogether.
+// leftOf returns how much of amount a redemption can still refund, and whether it is fully rolled
+// back.
 func leftOf(g *core.ShardGroup, red *shard.Record, amount int64) (left int64, over bool, err error) {
 	var last shard.Record
 	found, err := NewestRollback(g, red, &last)
@@ -132,7 +129,7 @@ func leftOf(g *core.ShardGroup, red *shard.Record, amount int64) (left int64, ov
 	return min(amount, taken), false, nil
 }
 
-// foretoldRollback is the record of what one code gives back, without an id.
+// foretoldRollback returns one code's simulated rollback record, without an ID.
 func foretoldRollback(red *shard.Record, amount int64) *shard.Record {
 	rec := &shard.Record{Kind: shard.KindRollback, ID: coupon.ID{Slot: red.ID.Slot}, Ref: red.ID, Project: red.Project, Campaign: red.Campaign, Ordinal: red.Ordinal,
 		Flags: red.Flags & shard.RecordIsGift}

@@ -8,8 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// returnOf renders a return of goods from its record, that of the one before it, and the
-// order's.
+// returnOf renders a return from its record, the previous return and the order.
 func (e *Offers) returnOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Return, error) {
 	s, err := saleOfReturn(g, rec)
 	if err != nil || s == nil {
@@ -33,7 +32,7 @@ func (e *Offers) returnOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (
 	return out, nil
 }
 
-// renderReturn renders all but what each code gave back.
+// renderReturn renders a return without its per-code refunds.
 func (e *Offers) renderReturn(s *storedOrder, rec *shard.Record, r *returned, back *promo.Refund) (*wire.Return, error) {
 	res, err := s.Replay()
 	if err != nil {
@@ -80,8 +79,8 @@ func (e *Offers) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.Returne
 	return out
 }
 
-// readReturn reads what a return of goods says, and what it gave back itself: what its sum
-// has more than that of the one before.
+// readReturn decodes a return's cumulative totals and its own refund, the difference from the
+// previous one.
 func readReturn(g *core.ShardGroup, rec *shard.Record) (r returned, back promo.Refund, err error) {
 	if r, err = ReturnedBy(rec); err != nil || r.Before == 0 {
 		return r, r.Sum, err
@@ -94,7 +93,7 @@ func readReturn(g *core.ShardGroup, rec *shard.Record) (r returned, back promo.R
 	return r, r.Sum.Since(&last.Sum), err
 }
 
-// linesOf says what each line of the order is of, those that codes added last.
+// linesOf returns the order's lines, followed by those that codes added.
 func (s *storedOrder) linesOf(res *promo.Result) []promo.Item {
 	return append(s.Order.Items[:len(s.Order.Items):len(s.Order.Items)], res.Added...)
 }

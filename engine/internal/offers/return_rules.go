@@ -10,12 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A return that recomputes asks the validation rules of the codes for what the customer keeps: who bought for 300.00 to
-// get ten per cent off does not keep them with a shirt for 50.00. Only what they ask of the order is asked again. The
-// rest was answered when the order was redeemed: she was a new customer then. A rule that was changed since is asked as it
-// was then, and one that was assigned since is left out: the order was not sold by it.
+// A RECOMPUTE return checks the codes' validation rules against the remaining items, so a discount
+// is lost if the order falls below its minimum. Only conditions on the order are checked again.
+// Rules apply as they were at the sale; later changes and assignments are ignored.
 
-// rules returns what asks them; nil where no code has any, or all are of offers that were never asked again.
+// rules returns that check, or nil if no eligible discount has rules.
 func (r *GoodsReturn) rules() func(step int, kept *promo.Goods) bool {
 	s := r.Sold
 	if policyOf(r.Req) != promo.Recompute || !slices.ContainsFunc(s.Steps, func(st promo.Step) bool { return st.Discount != nil && st.Discount.OfGoods }) {
@@ -47,7 +46,7 @@ func (r *GoodsReturn) again() *checkout {
 	return co
 }
 
-// asked is the order of a sale as a request would say it.
+// asked returns the order in request form.
 func (s *storedOrder) asked() *wire.Order {
 	if !s.has {
 		return nil
@@ -55,7 +54,7 @@ func (s *storedOrder) asked() *wire.Order {
 	return &wire.Order{ID: s.head.ID, SourceID: s.head.SourceID, Status: s.head.Status, Currency: s.head.Currency, Metadata: s.head.Metadata, Items: s.items}
 }
 
-// soldBy is the code of a redemption, with the rules that it followed then.
+// soldBy loads a redemption's code with the rules in effect at the time.
 func (ld *loader) soldBy(rec *shard.Record) *redeemable {
 	p := &redeemable{asked: new(wire.Redeemable)}
 	p.Look = new(shard.Look)
@@ -69,7 +68,7 @@ func (ld *loader) soldBy(rec *shard.Record) *redeemable {
 	return p
 }
 
-// ruleOfThen is a rule of a code as it was when an order was sold; nil where the code did not follow it, or nobody knows.
+// ruleOfThen returns a rule as of the sale, or nil if it was not assigned then or is unknown.
 func (p *redeemable) ruleOfThen(e *Offers, one *partRule, sold int64) *promo.Rules {
 	if one.ValidationRule == nil || p.assigned(one.ValidationRule) > sold {
 		return nil
@@ -78,7 +77,7 @@ func (p *redeemable) ruleOfThen(e *Offers, one *partRule, sold int64) *promo.Rul
 	return rules
 }
 
-// assigned is when the code began to follow a rule.
+// assigned returns when the rule was assigned.
 func (p *redeemable) assigned(rule *catalog.ValidationRule) int64 {
 	if p.terms != nil && p.terms.Rule == rule.ID {
 		return p.terms.Assigned
@@ -91,7 +90,7 @@ func (p *redeemable) assigned(rule *catalog.ValidationRule) int64 {
 	return 0
 }
 
-// meets asks the rules of a code for what is left of the order.
+// meets checks a code's rules against the remaining items.
 func (r *GoodsReturn) meets(p *part, kept *promo.Goods) bool {
 	co := r.again()
 	defer co.Release()

@@ -11,11 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// What a return of goods is computed from: the order as its records have it, and what
-// came back before. Nothing of it is the caller's word.
+// A refund is computed only from stored records, never from amounts in the request.
 
-// SaleOf reads the order that a redemption is of: the one that it stands for, that it is
-// one of several codes of, or its own. nil when the project has none.
+// SaleOf reads the order of a single, parent or child redemption. It returns nil if the project has
+// no such redemption.
 func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*storedOrder, error) {
 	rec := new(shard.Record)
 	ok, err := Event(g, id, rec)
@@ -37,15 +36,14 @@ func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*storedOrder, err
 	return nil, nil
 }
 
-// ReadAlone reads the order of a code that was redeemed alone, and its step, from the one
-// record that it left: what readSteps does for several.
+// ReadAlone is readSteps for a single-code redemption.
 func ReadAlone(rec *shard.Record) (s orderSteps, err error) {
 	s.head, s.has = orderHead(nil, rec)
 	s.before, s.pays = takenBefore(rec), paymentsOf([]shard.Record{*rec})
 	if s.items, err = storedItems(rec); err != nil {
 		return s, err
 	}
-	step := promo.Step{Order: rec.Money()} // points are no money
+	step := promo.Step{Order: rec.Money()} // zero for points
 	if s.has {
 		var res promo.Result
 		if rec.IsDiscount() {
@@ -66,7 +64,7 @@ func ReadAlone(rec *shard.Record) (s orderSteps, err error) {
 	return s, nil
 }
 
-// beforeAlone finds out what the order was before its only code, and what that did to it.
+// beforeAlone reconstructs the original order and the step of its only code.
 func (s *orderSteps) beforeAlone(res *promo.Result) promo.Step {
 	step := promo.Step{Base: res.InitialAmount, Order: res.AppliedDiscountAmount, Items: res.ItemsAppliedDiscountAmount}
 	s.Order = promo.Order{Amount: res.InitialAmount, HasAmount: true}
@@ -93,13 +91,12 @@ func (s *orderSteps) beforeAlone(res *promo.Result) promo.Step {
 	return step
 }
 
-// isAdded reports a line that a code put into the order.
 func isAdded(l *promo.Line) bool {
 	return l.DiscountQuantity != 0 && l.InitialQuantity == 0 && l.InitialAmount == 0
 }
 
-// forgotten reports that the discount of a code is not known any more. Older
-// records of one code alone have it only where there was room.
+// forgotten reports whether a code's discount is unknown. Older single-code records stored it only
+// if it fit.
 func (s *storedOrder) forgotten() bool {
 	for i := range s.children {
 		if s.Steps[i].Discount == nil && s.children[i].Flags&shard.RecordIsGift == 0 && len(s.Order.Items) > 0 {
@@ -109,7 +106,7 @@ func (s *storedOrder) forgotten() bool {
 	return false
 }
 
-// Replay is the order after all codes.
+// Replay returns the order after all steps.
 func (s *storedOrder) Replay() (*promo.Result, error) {
 	res := new(promo.Result)
 	if promo.Replay(s.orderOrNil(), s.Steps, res) != coupon.OK {
@@ -125,8 +122,8 @@ func (s *storedOrder) orderOrNil() *promo.Order {
 	return &s.Order
 }
 
-// returned is what the record of a return of goods says (TagReturn): by which policy, the
-// record of the return before it, 0 for none, and the sum of all up to it.
+// returned is the content of TagReturn: the policy, the previous return's sequence number or 0, and
+// the cumulative refund.
 type returned struct {
 	Policy promo.Policy
 	Before uint64
@@ -138,7 +135,7 @@ func (r *returned) append(details []byte) []byte {
 	return shard.AppendLong(details, shard.TagReturn, promo.AppendRefund(b, &r.Sum))
 }
 
-// RenumberRecord satisfies shard.Revise: a return names the one before it by its sequence.
+// RenumberRecord implements shard.Revise. A return refers to its predecessor by sequence number.
 func RenumberRecord(rec *shard.Record, seqOf func(uint64) uint64) error {
 	if rec.Kind != shard.KindReturn || !shard.HasField(rec.Details, shard.TagReturn) {
 		return nil
@@ -165,7 +162,7 @@ func ReturnedBy(rec *shard.Record) (r returned, err error) {
 	return r, err
 }
 
-// returnedBefore is what came back of a sale so far, and the newest record that says so.
+// returnedBefore returns the latest return's sequence number and the cumulative refund.
 func returnedBefore(g *core.ShardGroup, s *storedOrder) (before uint64, sum promo.Refund, err error) {
 	var rec shard.Record
 	if ok, err := NewestReversal(g, shard.KindReturn, s.parent, &rec); !ok {

@@ -15,12 +15,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Several requests may redeem on one order: a discount code first, then a gift card. Its goods come back once,
-// whichever of the redemptions a return names: the money that was paid behind all of them is refunded, and each
-// of them gives back its part. All returns of such an order have the same parent, by which the shard knows that
-// another one came in between. Their records say which redemptions they were computed with (TagWhole).
+// An order may be redeemed in several requests, such as a discount and then a gift card. A return
+// that names any of them covers all, and each refunds its share. All returns of the order use the
+// same parent, so that the shard detects concurrent ones. TagWhole records the redemptions
+// involved.
 
-// wholeSale finds out what was redeemed on the order of the named redemption, into r.Sold.
+// wholeSale sets r.Sold to all redemptions on the named redemption's order.
 func (r *GoodsReturn) wholeSale(ctx context.Context) error {
 	r.Sold = r.named
 	o, err := r.orderOf(ctx)
@@ -52,8 +52,9 @@ func (r *GoodsReturn) wholeSale(ctx context.Context) error {
 	return nil
 }
 
-// paidAsSold refuses an order that the shop made cheaper after it was redeemed on, and before it was paid. Its codes were not
-// computed anew, so a return would refund what nobody has paid. Older projects refund by the redemption.
+// paidAsSold rejects an order whose amount dropped between redemption and payment. Its codes were
+// not recomputed, so a return would refund money that was never paid. Older projects refund by the
+// redemption.
 func (r *GoodsReturn) paidAsSold(all []*soldOnOrder) error {
 	p := ProjectOf(r.C, r.E.core.Catalog.View())
 	if EvaluationOf(p) < wire.EvaluationOfGoods || len(all) == 0 || lastReturn(all, nil) != nil {
@@ -73,13 +74,13 @@ func (r *GoodsReturn) paidAsSold(all []*soldOnOrder) error {
 	return nil
 }
 
-// orderOf reads the order of the named redemption; nil where that alone says everything.
+// orderOf reads the named redemption's order, or returns nil if that redemption suffices.
 func (r *GoodsReturn) orderOf(ctx context.Context) (*ShopOrder, error) {
 	number, p := shard.DetailOf(r.named.parent.Details, shard.TagOrderSource), ProjectOf(r.C, r.E.core.Catalog.View())
 	if known, err := r.E.sparesOrders(ctx); !known {
 		return nil, OrNil(r.C, err)
 	}
-	if len(number) == 0 { // nobody else redeems on it
+	if len(number) == 0 { // no other request can redeem on it
 		alone, err := readSold(r.G, r.named)
 		if err != nil {
 			return nil, HistoryError(r.C, err)
@@ -102,11 +103,11 @@ func (r *GoodsReturn) orderOf(ctx context.Context) (*ShopOrder, error) {
 	return o, OrNil(r.C, err)
 }
 
-// soldOn reads what each request redeemed on an order, the first one first. What is in another shard, or another
-// currency, is returned by itself.
+// soldOn reads the order's requests, oldest first. Those on another shard or in another currency
+// are returned separately.
 func (r *GoodsReturn) soldOn(o *ShopOrder) (all []*soldOnOrder, err error) {
 	redemptions := o.Redemptions
-	if len(r.named.children) == 0 { // all codes were taken off the order
+	if len(r.named.children) == 0 { // a change removed all codes
 		redemptions = append(redemptions[:len(redemptions):len(redemptions)], RedeemedOn{G: r.G, Rec: *r.named.parent})
 	}
 	for i := range redemptions {
@@ -131,8 +132,8 @@ func (r *GoodsReturn) soldOn(o *ShopOrder) (all []*soldOnOrder, err error) {
 	return all, nil
 }
 
-// chooseSale says of which request the parent is that all returns of the order have, and with which redemptions they are
-// computed; nil where the named one stands alone. An order that was rolled back and placed again is another order.
+// chooseSale returns the common parent of the order's returns and the redemptions involved, or nil
+// if the named one suffices. An order rolled back and placed again is a new order.
 func (r *GoodsReturn) chooseSale(o *ShopOrder, all []*soldOnOrder) (base *storedOrder, with []paidUse, err error) {
 	at := slices.IndexFunc(all, func(s *soldOnOrder) bool { return s.storedOrder == r.named })
 	if at < 0 {
@@ -158,8 +159,8 @@ func (r *GoodsReturn) chooseSale(o *ShopOrder, all []*soldOnOrder) (base *stored
 	return base, with, nil
 }
 
-// compareSales prefers the order that says what was bought, and then the dearer one: a shop may say what an earlier
-// request has left. Of equals slices.MaxFunc takes the first.
+// compareSales prefers an order with lines, then the larger amount, since a request may send only
+// the balance due. slices.MaxFunc takes the first of equals.
 func compareSales(a, b *soldOnOrder) int {
 	if some, others := len(a.Order.Items) > 0, len(b.Order.Items) > 0; some != others {
 		if some {
@@ -170,7 +171,7 @@ func compareSales(a, b *soldOnOrder) int {
 	return int(min(max(a.Order.Amount-b.Order.Amount, -1), 1))
 }
 
-// joinSales is the order of base with what all these redemptions did to it, each as much as it did when the customer paid.
+// joinSales applies the redemptions to base's order, each with its amount at payment time.
 func joinSales(g *core.ShardGroup, base *storedOrder, with []paidUse) (*storedOrder, error) {
 	out := &storedOrder{parent: base.parent, orderSteps: base.orderSteps, isWhole: true}
 	sales, of, at := []*storedOrder{base}, make([]*storedOrder, len(with)), make([]int, len(with))
@@ -187,7 +188,7 @@ func joinSales(g *core.ShardGroup, base *storedOrder, with []paidUse) (*storedOr
 		out.Order.Amount = max(out.Order.Amount, of[i].Order.Amount)
 	}
 	out.Order.Items = slices.Clone(out.Order.Items)
-	for i := range with { // what the shop calls no goods
+	for i := range with { // restore shipping and fee roles
 		if step := &of[i].Steps[at[i]]; step.Discount != nil && areSameLines(of[i].Order.Items, base.Order.Items) {
 			promo.SetRoles(out.Order.Items, step.Discount.Roles)
 		}
@@ -196,10 +197,10 @@ func joinSales(g *core.ShardGroup, base *storedOrder, with []paidUse) (*storedOr
 	if again.Start(&out.Order) != coupon.OK {
 		return nil, errSteps
 	}
-	added := map[*storedOrder][]int{} // where the lines are that codes of a request have added
+	added := map[*storedOrder][]int{} // positions of each request's added lines
 	for i, use := range with {
 		red, step := &of[i].children[at[i]], &of[i].Steps[at[i]]
-		// A card of a later request has paid what the discounts had left of each line, which its own record does not know.
+		// A later request's card paid the discounted lines, which its record does not have.
 		if use.took < tookOf(red) || step.Discount == nil && of[i] != of[0] {
 			again.Repeat(&promo.Step{Discount: step.Discount, Order: use.took}, false)
 		} else {
@@ -216,13 +217,13 @@ func joinSales(g *core.ShardGroup, base *storedOrder, with []paidUse) (*storedOr
 	return out, nil
 }
 
-// indexOf is the place of a redemption among those of a request; below zero for none.
+// indexOf returns the index of a child, or -1.
 func (s *storedOrder) indexOf(id coupon.ID) int {
 	return slices.IndexFunc(s.children, func(red shard.Record) bool { return red.ID == id })
 }
 
-// giveBackAll has each code give back all that it took, once all goods are back. Two requests may have taken more
-// than the order costs: of that no line has a share.
+// giveBackAll refunds each code in full once all items are returned. Two requests may have deducted
+// more than the order total, and no line carries that excess.
 func (s *storedOrder) giveBackAll(sum *promo.Refund, amounts []int64) error {
 	if !s.isWhole {
 		return nil
@@ -232,17 +233,16 @@ func (s *storedOrder) giveBackAll(sum *promo.Refund, amounts []int64) error {
 		return err
 	}
 	for i := range amounts {
-		amounts[i] = tookOf(&s.children[i]) // the shard gives no more than is left
+		amounts[i] = tookOf(&s.children[i]) // the shard caps this at the remainder
 	}
 	return nil
 }
 
-// addsNothing reports a step that put no units into the order.
 func addsNothing(s *promo.Step) bool {
 	return !slices.ContainsFunc(s.Units, func(u promo.StepUnits) bool { return u.Added != 0 })
 }
 
-// appendWhole notes in the details of a return with which redemptions it was computed.
+// appendWhole stores the redemptions that a return was computed with.
 func (s *storedOrder) appendWhole(details []byte) []byte {
 	if !s.isWhole {
 		return details
@@ -256,7 +256,7 @@ func (s *storedOrder) appendWhole(details []byte) []byte {
 	return shard.AppendDetail(shard.AppendDetail(details, shard.TagWhole, ids), shard.TagWholeTook, took)
 }
 
-// returnedWith reads what appendWhole noted; nil for the redemptions of the parent.
+// returnedWith decodes appendWhole. nil means the parent's own redemptions.
 func returnedWith(rec *shard.Record) (with []paidUse, err error) {
 	ids, took := shard.DetailOf(rec.Details, shard.TagWhole), shard.DetailOf(rec.Details, shard.TagWholeTook)
 	for len(ids) > 0 {
@@ -272,7 +272,7 @@ func returnedWith(rec *shard.Record) (with []paidUse, err error) {
 	return with, nil
 }
 
-// saleOfReturn reads the order whose goods came back, as that was computed.
+// saleOfReturn reconstructs the order that a return was computed from.
 func saleOfReturn(g *core.ShardGroup, rec *shard.Record) (*storedOrder, error) {
 	s, err := SaleOf(g, rec.Ref, rec.Project)
 	if err != nil || s == nil {

@@ -11,22 +11,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Points spent for a reward. The redemption names the assignment that it paid for. What a member
-// gets is a publication whose name is the redemption, so it is given once, by the request or by
-// the worker of loyalty/earnings_worker.go; and it is switched off when the points go back.
+// A reward redemption stores the assignment that it paid for. The reward's code is a publication
+// named after the redemption, so it is issued once, by the request or the loyalty worker. It is
+// disabled when the points are refunded.
 
-// pricedReward is what a card's points are spent for.
 type pricedReward struct {
 	assignment uint32
-	campaign   uint32 // whose code it gives; 0 for a product
+	campaign   uint32 // issues the reward; 0 for a product
 	points     int64
-	coin       *wire.RewardCoin // what points are worth that pay; nil for a reward with a price
-	// byBalance: the points rest on what the card has, and are computed again if that changes meanwhile.
+	coin       *wire.RewardCoin // exchange rate; nil for a fixed price
+	// byBalance is set if points depends on the balance and must be recomputed when that changes.
 	byBalance bool
 }
 
-// findReward finds the reward that the request names in the program of the card; nil for none that
-// can be given.
+// findReward returns the requested reward in the card's program, or nil if it is unavailable.
 func (ld *loader) findReward(p *redeemable) *pricedReward {
 	d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentAssignment, AssignmentKey(p.asked.Reward.ID, p.campaign.ID))
 	if !ok {
@@ -54,7 +52,7 @@ func (ld *loader) findReward(p *redeemable) *pricedReward {
 	return out
 }
 
-// withReward adds to the details of a redemption what its points were spent for.
+// withReward appends the reward's assignment and campaign to details.
 func (p *part) withReward(details []byte) []byte {
 	if p.reward == nil {
 		return details
@@ -63,8 +61,7 @@ func (p *part) withReward(details []byte) []byte {
 	return shard.AppendDetail(details, shard.TagReward, binary.LittleEndian.AppendUint32(b, p.reward.campaign))
 }
 
-// RewardCampaign is the id of the campaign whose code a redemption paid for; "" for none. The reward
-// may give those of another one by now.
+// RewardCampaign returns the ID of the reward's campaign at the time of the redemption, or "".
 func (e *Offers) RewardCampaign(v catalog.View, red *shard.Record) string {
 	if b := shard.DetailOf(red.Details, shard.TagReward); len(b) == 8 {
 		if c := v.Campaign(binary.LittleEndian.Uint32(b[4:])); c != nil {
@@ -72,14 +69,14 @@ func (e *Offers) RewardCampaign(v catalog.View, red *shard.Record) string {
 		}
 		return ""
 	}
-	_, reward := rewardFor(v, red) // the first records do not say it
+	_, reward := rewardFor(v, red) // early records do not store it
 	if content, ok := e.Rewards.Of(reward); ok {
 		return content.Campaign
 	}
 	return ""
 }
 
-// rewardFor finds the reward that a redemption paid for; nil where it is gone.
+// rewardFor returns a redemption's reward, or nil if it was deleted.
 func rewardFor(v catalog.View, red *shard.Record) (assignment, reward *catalog.Document) {
 	b := shard.DetailOf(red.Details, shard.TagReward)
 	if len(b) < 4 {
@@ -91,7 +88,7 @@ func rewardFor(v catalog.View, red *shard.Record) (assignment, reward *catalog.D
 	return assignment, v.Document(assignment.Parent)
 }
 
-// RewardOf renders what a redemption paid for, with the code if it was given.
+// RewardOf renders a redemption's reward, with its code if issued.
 func (e *Offers) RewardOf(v catalog.View, red *shard.Record) *wire.Raw {
 	assignment, reward := rewardFor(v, red)
 	if reward == nil {
@@ -113,7 +110,7 @@ func (e *Offers) RewardOf(v catalog.View, red *shard.Record) *wire.Raw {
 	return &raw
 }
 
-// PublicationSource is what a name of a publication of a campaign is in the shard.
+// PublicationSource returns the shard key of a named publication.
 func (e *Offers) PublicationSource(g *core.ShardGroup, p *catalog.Project, campaign, name string) coupon.Hash {
 	h := e.core.Secret.Hash(p.ID, coupon.DomainName, []byte("publication\x00"+campaign+"\x00"+name))
 	return inSlot(h, e.core.FormerSlot(h.Lo, func(slot uint16) bool {
@@ -122,10 +119,10 @@ func (e *Offers) PublicationSource(g *core.ShardGroup, p *catalog.Project, campa
 	}, e.core.SlotIn(g, h.Lo)))
 }
 
-// Rewarded finds the codes that were given for a redemption.
+// Rewarded returns the codes issued for a redemption.
 func (e *Offers) Rewarded(project uint32, campaign, redemption string) []shard.CodePlace {
 	p := e.core.Catalog.View().Project(project)
-	for _, g := range e.core.Shards { // each has names of its own
+	for _, g := range e.core.Shards { // names are per shard
 		var rec shard.Record
 		if id, ok := g.State.PublicationNamed(e.PublicationSource(g, p, campaign, redemption)); ok {
 			if ok, err := Event(g, id, &rec); ok && err == nil {
@@ -136,7 +133,7 @@ func (e *Offers) Rewarded(project uint32, campaign, redemption string) []shard.C
 	return nil
 }
 
-// GivesRewards reports a campaign whose codes can be had for points at an instant.
+// GivesRewards reports whether a campaign can issue reward codes at a time.
 func GivesRewards(m *catalog.Campaign, now int64) bool {
 	return m.Active && (m.End == 0 || now < m.End)
 }

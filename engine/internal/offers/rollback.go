@@ -11,9 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Rollback gives a redemption back: every counter that it took, and the credits,
-// all of them or a part. A key makes a retry safe; without one a second rollback
-// is already_rolled_back. The redemption that stands for several gives all of them back.
+// Rollback reverses a redemption's usage and refunds all or part of its credits. For a parent it
+// rolls back every child. Without an idempotency key, a repeat fails with already_rolled_back.
 func (e *Offers) Rollback(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
 	all, err := e.Rollbacks(ctx, c, id, req)
 	switch {
@@ -25,7 +24,7 @@ func (e *Offers) Rollback(ctx context.Context, c core.Call, id string, req *wire
 	return &all.Rollbacks[0], nil
 }
 
-// Rollbacks is Rollback with an answer for each redemption that was given back.
+// Rollbacks is Rollback with a result per redemption.
 func (e *Offers) Rollbacks(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -49,7 +48,7 @@ func (e *Offers) Rollbacks(ctx context.Context, c core.Call, id string, req *wir
 	return e.rollback(ctx, &c, id, red, req)
 }
 
-// rollbackEach gives back the redemptions that stand for one of several codes from before a restore.
+// rollbackEach rolls back the reconciled redemptions that replace a lost stacked one.
 func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.Record, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	if req.Amount.Set {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: partially roll back one of the order's redemptions")
@@ -57,7 +56,7 @@ func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.R
 	all, before := new(wire.RollbacksResponse), error(nil)
 	for i := range again {
 		of := core.WithoutMessage(c)
-		if i == len(again)-1 { // a message is carried out when nothing is missing
+		if i == len(again)-1 { // only the last step completes a queue message
 			of = c
 		}
 		one, err := e.rollback(ctx, of, e.RedemptionID(again[i].ID), again[i].ID, req)
@@ -65,7 +64,7 @@ func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.R
 		case core.IsKey(err, wire.KeyAlreadyRolledBack):
 			before = err
 		case err != nil:
-			return nil, err // who tries again gets the same answers, and what is missing
+			return nil, err // a retry replays the finished ones and continues
 		default:
 			all.Rollbacks, all.Order = append(all.Rollbacks, one.Rollbacks...), one.Order
 		}
@@ -170,7 +169,6 @@ func (e *Offers) isIndivisibleReward(c *core.Call, red *shard.Record) bool {
 	return shard.HasField(red.Details, shard.TagReward) && e.RewardCampaign(v, red) != "" && EvaluationOf(ProjectOf(c, v)) >= wire.Evaluation3
 }
 
-// fillRollback reads what the request says of a rollback.
 func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) error {
 	if amount, ok := req.Amount.Get(); ok {
 		if amount < 1 || amount > coupon.AmountMax {
@@ -221,7 +219,7 @@ func lookBack(g *core.ShardGroup, q *shard.Rollback) error {
 	return err
 }
 
-// rollbackRefused says why nothing was given back; goods: they were to come back.
+// rollbackRefused returns the error for a declined rollback or return.
 func rollbackRefused(c *core.Call, o coupon.Outcome, id string, goods bool) *wire.Error {
 	if o == coupon.NotFound {
 		return core.Missing(c, "redemption", id)
@@ -238,8 +236,8 @@ func rollbackRefused(c *core.Call, o coupon.Outcome, id string, goods bool) *wir
 	return e
 }
 
-// rollbackUntil is when the project's window for the redemption closes. The shard
-// compares it with replicated time, after it has looked for the receipt (P3, P9).
+// rollbackUntil returns the end of a redemption's rollback window. The shard compares it with
+// replicated time after checking for a receipt (P3, P9).
 func (e *Offers) rollbackUntil(c *core.Call, g *core.ShardGroup, red coupon.ID) (int64, error) {
 	window := ProjectOf(c, e.core.Catalog.View()).RollbackWindow
 	var rec shard.Record
@@ -296,7 +294,7 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 		if ended := rec.EndedAtOnce(); ended > 0 {
 			out.LoyaltyCard.ExpiredPoints = wire.Some(ended)
 		}
-	} else if rec.Flags&shard.RecordEnd == 0 { // goods came back
+	} else if rec.Flags&shard.RecordEnd == 0 { // a return
 		out.Amount = wire.Some(rec.Discount)
 	}
 	if rec.Customer != (coupon.ID{}) {
@@ -309,7 +307,7 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 	return out, nil
 }
 
-// Redemption reads a redemption, a rollback or a return by its id, linearizably.
+// Redemption returns a redemption, rollback or return by ID. The read is linearizable.
 func (e *Offers) Redemption(ctx context.Context, c core.Call, id string) (*wire.RedemptionEntry, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err

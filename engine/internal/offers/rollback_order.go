@@ -9,13 +9,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// proposeOrderRollback gives back every redemption of an order in one step. What was given back
-// before stays so.
+// proposeOrderRollback atomically rolls back the remaining children of a stacked redemption.
 func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, asked *shard.Rollback, seen uint64) (shard.Reply, error) {
 	if asked.Amount != shard.RollbackAll {
 		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher's redemption: use its ID instead of the parent's")
 	}
-	if len(shard.Children(nil, order)) == 0 { // a change took all codes off the order
+	if len(shard.Children(nil, order)) == 0 { // a change removed all codes
 		return shard.Reply{Outcome: coupon.AlreadyRolledBack}, nil
 	}
 	q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: asked.Details}
@@ -32,8 +31,7 @@ func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core
 	return e.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q)})
 }
 
-// renderRollbacks answers from the record of one rollback, or of the return of an order
-// with those that it made.
+// renderRollbacks renders a single rollback, or a parent with its children.
 func (e *Offers) renderRollbacks(ctx context.Context, c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.RollbacksResponse, error) {
 	var rec shard.Record
 	if ok, err := Record(g, reply.Seq, &rec); !ok {

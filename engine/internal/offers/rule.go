@@ -14,12 +14,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// RuleDefinition is what the catalog keeps of a validation rule, in the API's words.
+// RuleDefinition is a stored validation rule, in API format.
 type RuleDefinition struct {
 	Rules       wire.Raw        `json:"rules"`
 	Error       *wire.RuleError `json:"error,omitempty"`
 	ContextType string          `json:"context_type,omitempty"`
-	// Type is how an editor of Voucherify shows the rule; empty is wire.RuleExpression. It changes nothing.
+	// Type is a display hint for Voucherify's editor; empty means wire.RuleExpression.
 	Type string `json:"type,omitempty"`
 }
 
@@ -31,7 +31,7 @@ func (d *RuleDefinition) compile() (*promo.Rules, error) {
 	return promo.ReadRules(d.Rules, message)
 }
 
-// ReadDefinition reads what is stored. A deleted rule has no rules.
+// ReadDefinition decodes a stored rule. A deleted one is empty.
 func ReadDefinition(rule *catalog.ValidationRule) (d RuleDefinition) {
 	if len(rule.Definition) > 0 && json.Unmarshal(rule.Definition, &d) != nil {
 		return RuleDefinition{}
@@ -39,7 +39,7 @@ func ReadDefinition(rule *catalog.ValidationRule) (d RuleDefinition) {
 	return d
 }
 
-// EncodeRule checks a definition and brings it into the catalog's form.
+// EncodeRule validates and encodes a definition.
 func EncodeRule(c *core.Call, d *RuleDefinition) (json.RawMessage, error) {
 	kind, _, _ := strings.Cut(d.ContextType, ".")
 	if kind != "" && kind != wire.RuleContextGlobal && kind != wire.ObjectCampaign && kind != wire.ObjectVoucher {
@@ -55,7 +55,7 @@ func EncodeRule(c *core.Call, d *RuleDefinition) (json.RawMessage, error) {
 	return text, core.CheckBytes(c, wire.KeyInvalidValidationRules, "rules", len(text), catalog.RawBytesMax)
 }
 
-// CreateValidationRule makes a validation rule, which nothing follows yet.
+// CreateValidationRule creates an unassigned validation rule.
 func (e *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wire.ValidationRuleCreate) (*wire.ValidationRule, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func (e *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wir
 	return out, nil
 }
 
-// DefineRule returns what the catalog would keep of a new rule.
+// DefineRule returns the stored form of a new rule.
 func (e *Offers) DefineRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) ([]byte, error) {
 	rules, err := e.joinRules(ctx, c, req.Rules, req.ApplicableTo)
 	if err != nil {
@@ -105,7 +105,7 @@ func (e *Offers) findRule(ctx context.Context, c *core.Call, id, role string) (*
 	return rule, nil
 }
 
-// ValidationRule reads a validation rule by id.
+// ValidationRule returns a validation rule by ID.
 func (e *Offers) ValidationRule(ctx context.Context, c core.Call, id string) (*wire.ValidationRule, error) {
 	rule, err := e.findRule(ctx, &c, id, core.RoleViewer)
 	if err != nil {
@@ -114,10 +114,10 @@ func (e *Offers) ValidationRule(ctx context.Context, c core.Call, id string) (*w
 	return e.showRule(rule.Ordinal), nil
 }
 
-// UpdateValidationRule changes what the request names. When it returns, each redemption of
-// each campaign that follows the rule follows the new one (P7).
+// UpdateValidationRule applies a partial update. When it returns, every redemption uses the new
+// rule (P7).
 func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleUpdate) (*wire.ValidationRule, error) {
-	plain := *req // of which copy the request was made is no part of what it asks for
+	plain := *req // the copy's timestamps are not part of the fingerprint
 	plain.Copied = wire.Copied{}
 	said := struct {
 		Rule string
@@ -145,9 +145,10 @@ func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id strin
 		}
 		saved := &Edit{Kind: "validation rule", ID: rule.ID, Updated: ruleChanged(rule), Was: rule.Definition}
 		switch err = e.GuardCopy(&c, saved, &req.Copied, body.Definition); {
-		case err != nil: // the first attempt may have done it
+		case err != nil: // the first attempt may have succeeded
 			reply, err = e.core.InsteadOf(ctx, err, &c, core.OpRule, said, body)
-		case c.Key == "" && body.Name == rule.Name && bytes.Equal(body.Definition, rule.Definition): // it is no newer than the caller's copy
+		// a no-op must not make the caller's copy stale
+		case c.Key == "" && body.Name == rule.Name && bytes.Equal(body.Definition, rule.Definition):
 			reply.Fence = catalog.Fence{Scope: catalog.ProjectFence, Ordinal: rule.Project, Index: rule.Version}
 		default:
 			reply, err = e.core.ChangeCatalog(ctx, &c, core.OpRule, said, body)
@@ -173,7 +174,7 @@ func ruleKeepsChanging(c *core.Call) error {
 	return core.Fail(c, wire.KeyUnavailable, "The validation rule was modified concurrently; try again")
 }
 
-// typeKept leaves the usual type out, so that a rule which is saved as it was read stays the same.
+// typeKept omits the default type, so that saving an unchanged rule is a no-op.
 func typeKept(said string) string {
 	if said == wire.RuleExpression {
 		return ""
@@ -204,7 +205,7 @@ func (e *Offers) editRule(ctx context.Context, c *core.Call, rule *catalog.Valid
 	return EncodeRule(c, &d)
 }
 
-// DeleteValidationRule deletes a rule that nothing follows.
+// DeleteValidationRule deletes a rule that has no assignments.
 func (e *Offers) DeleteValidationRule(ctx context.Context, c core.Call, id string) error {
 	for range core.EditAttemptsMax {
 		rule, err := e.findRule(ctx, &c, id, core.RoleUser)
@@ -242,7 +243,7 @@ func (e *Offers) showRule(ordinal uint32) *wire.ValidationRule {
 	return renderRule(v, ordinal, codesByRule(v, v.ValidationRule(ordinal).Project))
 }
 
-// renderRule shows a rule. codes counts the single codes and tiers that follow each.
+// renderRule renders a rule. codes is the result of codesByRule.
 func renderRule(v catalog.View, ordinal uint32, codes map[string]int) *wire.ValidationRule {
 	rule := v.ValidationRule(ordinal)
 	d := ReadDefinition(rule)
@@ -256,7 +257,7 @@ func renderRule(v catalog.View, ordinal uint32, codes map[string]int) *wire.Vali
 	return out
 }
 
-// ruleChanged is when a validation rule was changed, zero for never.
+// ruleChanged returns a rule's update time, or zero if it was never updated.
 func ruleChanged(rule *catalog.ValidationRule) wire.Time {
 	if rule.Updated == rule.Created {
 		return 0

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// AssignValidationRule makes a campaign, a voucher or a promotion tier follow a rule. When it
-// returns, each redemption of it meets the rule (P7).
+// AssignValidationRule assigns a rule to a campaign, voucher or promotion tier. It is in effect
+// when the call returns (P7).
 func (e *Offers) AssignValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
 	req, err := assignee(&c, req)
 	if err != nil {
@@ -30,7 +30,8 @@ func (e *Offers) AssignValidationRule(ctx context.Context, c core.Call, id strin
 	switch {
 	case err == nil:
 		reply, err = e.core.ChangeCatalog(ctx, &c, core.OpRule, said, body)
-	case core.IsKey(err, wire.KeyNotFound), core.IsKey(err, wire.KeyInvalidValidationRules): // since the first attempt, perhaps
+	// the first attempt may have succeeded
+	case core.IsKey(err, wire.KeyNotFound), core.IsKey(err, wire.KeyInvalidValidationRules):
 		reply, err = e.core.InsteadOf(ctx, err, &c, core.OpRule, said, body)
 	}
 	if err == nil {
@@ -47,11 +48,11 @@ func (e *Offers) AssignValidationRule(ctx context.Context, c core.Call, id strin
 		}
 	}
 	out := renderAssignment(v, &catalog.RuleAssignment{ID: reply.ID, Campaign: reply.Ordinal, Created: reply.Stamp})
-	out.RuleID = id // it has ended since
+	out.RuleID = id // unassigned since
 	return out, nil
 }
 
-// assignee says by related_object_type and related_object_id what the request names in any way.
+// assignee normalizes the target to related_object_type and related_object_id.
 func assignee(c *core.Call, req *wire.ValidationRuleAssign) (*wire.ValidationRuleAssign, error) {
 	out := &wire.ValidationRuleAssign{RelatedObjectType: req.RelatedObjectType, RelatedObjectID: req.RelatedObjectID}
 	for _, said := range [...]struct{ object, id string }{
@@ -71,8 +72,7 @@ func assignee(c *core.Call, req *wire.ValidationRuleAssign) (*wire.ValidationRul
 	return out, nil
 }
 
-// assignment finds what is to be assigned to what. With an error it still says in which
-// project.
+// assignment builds the command. Even on error, it identifies the project.
 func (e *Offers) assignment(ctx context.Context, c *core.Call, id string, req *wire.ValidationRuleAssign) (*catalog.AssignRule, error) {
 	body := &catalog.AssignRule{Project: c.Caller.Project}
 	rule, err := e.findRule(ctx, c, id, core.RoleUser)
@@ -99,7 +99,7 @@ func TooManyRules(c *core.Call) error {
 		" validation rules; combine conditions in one rule")
 }
 
-// assignToCode makes a voucher or a promotion tier follow a rule. It has one of its own.
+// assignToCode assigns a rule to a voucher or tier, which can have only one.
 func (e *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
 	rule, err := e.findRule(ctx, c, id, core.RoleUser)
 	if err != nil {
@@ -137,8 +137,7 @@ func (e *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req 
 	return assignmentOfCode(d, terms, object, related), nil
 }
 
-// UnassignValidationRule ends an assignment. When it returns, redemptions pass without the
-// rule.
+// UnassignValidationRule removes an assignment. The rule no longer applies once it returns.
 func (e *Offers) UnassignValidationRule(ctx context.Context, c core.Call, id, assignment string) error {
 	rule, err := e.findRule(ctx, &c, id, core.RoleUser)
 	if err != nil {
@@ -175,7 +174,7 @@ func (e *Offers) unassignCode(ctx context.Context, c *core.Call, rule *catalog.V
 		return core.Missing(c, "validation rules assignment", d.ID)
 	}
 	_, err := e.changeTerms(ctx, c, terms.Code, d.Campaign, func(t *codeTerms) error {
-		if t.Rule == rule.ID { // else it follows another one by now
+		if t.Rule == rule.ID { // otherwise reassigned concurrently
 			return e.nameRule(c, t, "")
 		}
 		return nil
@@ -192,7 +191,6 @@ func renderAssignment(v catalog.View, a *catalog.RuleAssignment) *wire.RuleAssig
 	return out
 }
 
-// renderAssignments are the validation rules of a campaign, as its answers list them.
 func renderAssignments(v catalog.View, campaign *catalog.Campaign) *wire.Assignments {
 	out := wire.NoAssignments()
 	for i := range campaign.Rules {
@@ -210,7 +208,6 @@ func assignmentText(a *wire.RuleAssignment) wire.Raw {
 	return text
 }
 
-// rulesOfUpdate finds the validation rules that a campaign is to follow from now on.
 func (e *Offers) rulesOfUpdate(c *core.Call, req *wire.CampaignUpdate) (patch catalog.Patch[[]uint32], err error) {
 	if !req.ValidationRules.Set {
 		return patch, nil
@@ -234,7 +231,7 @@ func (e *Offers) rulesOfUpdate(c *core.Call, req *wire.CampaignUpdate) (patch ca
 	return catalog.Set(rules), nil
 }
 
-// RuleOfNew finds the validation rule that a new campaign names.
+// RuleOfNew resolves a new campaign's validation rule into body.
 func (e *Offers) RuleOfNew(ctx context.Context, c *core.Call, req *wire.CampaignCreate, body *catalog.CreateCampaign) error {
 	switch len(req.ValidationRules) {
 	case 0:
@@ -251,8 +248,7 @@ func (e *Offers) RuleOfNew(ctx context.Context, c *core.Call, req *wire.Campaign
 	return nil
 }
 
-// ruleOfNewTier is the rule that a promotion tier is to follow, "" for none. It is asked before
-// the tier is written.
+// ruleOfNewTier verifies a tier's rule before the tier is written, and returns its ID or "".
 func (e *Offers) ruleOfNewTier(ctx context.Context, c *core.Call, rules []string) (string, error) {
 	id, err := oneRule(c, rules)
 	if err != nil || id == "" {

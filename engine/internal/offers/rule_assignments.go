@@ -12,28 +12,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// AssignmentQuery filters the assignments of validation rules. Empty fields filter nothing.
+// AssignmentQuery filters rule assignments. Empty fields match everything.
 type AssignmentQuery struct {
 	Page
-	Rule    string // the id of a validation rule
-	Related string // the id of a campaign, a voucher or a promotion tier
+	Rule    string // validation rule ID
+	Related string // campaign, voucher or promotion tier ID
 }
 
-// assigned is one assignment: of a campaign, or of a code or tier by its terms.
+// assigned is an assignment to a campaign or, through its terms, to a code or tier.
 type assigned struct {
 	created  int64
 	id       string
 	campaign *catalog.RuleAssignment
 	terms    *catalog.Document
-	place    uint32 // in the list, from 1
+	place    uint32 // 1-based list position
 }
 
-// ValidationRuleAssignments lists what follows a rule. Of one that is not there the list is empty.
+// ValidationRuleAssignments lists a rule's assignments. An unknown rule has none.
 func (e *Offers) ValidationRuleAssignments(ctx context.Context, c core.Call, id string, p Page) (*wire.List[wire.RuleAssignment], error) {
 	return e.RuleAssignments(ctx, c, AssignmentQuery{Page: p, Rule: id})
 }
 
-// RuleAssignments lists what follows validation rules.
+// RuleAssignments lists the assignments that match query.
 func (e *Offers) RuleAssignments(ctx context.Context, c core.Call, query AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
 	v, project, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -52,7 +52,7 @@ func (e *Offers) RuleAssignments(ctx context.Context, c core.Call, query Assignm
 		Show: func(a *assigned) wire.RuleAssignment { return *e.renderAssigned(v, project, a) }})
 }
 
-// pageOf is a page of a list that lies in memory, whose cursors are places.
+// pageOf paginates an in-memory list by position.
 func pageOf(all []*assigned, q catalog.Query[assigned]) catalog.Page[assigned] {
 	first := int(q.After)
 	if q.Descending {
@@ -67,7 +67,7 @@ func pageOf(all []*assigned, q catalog.Query[assigned]) catalog.Page[assigned] {
 	return catalog.Page[assigned]{Items: all[first:last], Total: len(all), More: last < len(all)}
 }
 
-// allAssigned lists the assignments of a rule, or with "" of all, the oldest first.
+// allAssigned lists the assignments of a rule, or of all if it is "", oldest first.
 func (e *Offers) allAssigned(v catalog.View, p *catalog.Project, rule string) (all []*assigned) {
 	add := func(a *catalog.RuleAssignment) {
 		all = append(all, &assigned{created: a.Created, id: a.ID, campaign: a})
@@ -108,7 +108,7 @@ func (e *Offers) renderAssigned(v catalog.View, p *catalog.Project, a *assigned)
 	return assignmentOfCode(a.terms, terms, wire.ObjectVoucher, id)
 }
 
-// ruleOfTerms reads the rule of a document without the rest: there may be many of them.
+// ruleOfTerms extracts the rule ID without decoding the document, for fast scans.
 func ruleOfTerms(d *catalog.Document) string {
 	_, rest, found := bytes.Cut(d.Body, []byte(`,"rule":"`))
 	if !found {
@@ -118,7 +118,7 @@ func ruleOfTerms(d *catalog.Document) string {
 	return string(id)
 }
 
-// codesByRule counts the codes and tiers that follow each validation rule of a project.
+// codesByRule counts the codes and tiers assigned to each rule.
 func codesByRule(v catalog.View, project uint32) map[string]int {
 	if v.CountDocuments(project, catalog.DocumentTerms) == 0 {
 		return nil

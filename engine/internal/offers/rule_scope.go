@@ -12,12 +12,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The applicable_to of a validation rule. It is kept among the rules, see promo.ScopeKey, and shown beside them.
+// A rule's applicable_to is stored among its conditions under promo.ScopeKey, but rendered
+// separately.
 
-// scopeSince is the version of the log whose nodes read a scope.
+// scopeSince is the first log version that supports scopes.
 const scopeSince = 3
 
-// splitRules takes what is kept apart. Rules without a scope stay as they are.
+// splitRules separates stored rules from their scope, if any.
 func splitRules(kept wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
 	var members map[string]json.RawMessage
 	scope = new(wire.RuleTargetsAsked)
@@ -28,7 +29,7 @@ func splitRules(kept wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
 	return wire.Raw(textOf(members)), scope
 }
 
-// joinRules is the way back. It waits until all nodes can read a scope.
+// joinRules reverses splitRules. A scope requires support on every node.
 func (e *Offers) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
 	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
 		return rules, nil
@@ -44,7 +45,7 @@ func (e *Offers) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, sc
 	return wire.Raw(textOf(members)), nil
 }
 
-// renderScope shows it with what strict clients require of each entry.
+// renderScope renders a scope with the defaults that strict clients require.
 func renderScope(scope *wire.RuleTargetsAsked) wire.RuleTargets {
 	if scope == nil {
 		return wire.RuleTargets{Excluded: []wire.Raw{}, Included: []wire.Raw{}, IncludedAll: true}
@@ -61,7 +62,7 @@ func renderScope(scope *wire.RuleTargetsAsked) wire.RuleTargets {
 		IncludedAll: scope.IncludedAll.Or(false) || len(wire.Elements(scope.Included)) == 0}
 }
 
-// scoped is the discount of a code within the scopes of its rules. Free units name their product themselves.
+// scoped restricts d to the scopes of the code's rules. Unit discounts name their own product.
 func (p *redeemable) scoped(d *promo.Discount) *promo.Discount {
 	var scopes []promo.Scope
 	for i := range p.rules {
@@ -84,7 +85,7 @@ func (one *partRule) scope() *promo.Scope {
 	return one.rules.Scope()
 }
 
-// scopeOfCard refuses a card whose rule names items: it would pay for the others, too.
+// scopeOfCard declines a card whose rule has a scope, since a card pays for all items.
 func (p *part) scopeOfCard(one *partRule) (broken brokenRule) {
 	if !p.Look.View.IsGift || one.scope() == nil {
 		return broken
@@ -93,12 +94,11 @@ func (p *part) scopeOfCard(one *partRule) (broken brokenRule) {
 		details: "The validation rule has applicable_to, which cards do not support: they pay for the whole order"}
 }
 
-// paysNoOrder reports a card that scopeOfCard refuses.
 func (p *part) paysNoOrder() bool {
 	return slices.ContainsFunc(p.rules, func(one partRule) bool { return p.scopeOfCard(&one).refusal != coupon.OK })
 }
 
-// targetsOf are the lines that a discount is for, and those that it is not for, as a validation lists them.
+// targetsOf returns the lines that a discount includes and excludes.
 func (ev *Evaluation) targetsOf(p *part, step *promo.Step) (to, notTo wire.DiscountTargets) {
 	var included, excluded []wire.DiscountTarget
 	if d, ok := ev.discountOf(p); ok && len(d.ApplicableTo)+len(d.Scopes) > 0 {

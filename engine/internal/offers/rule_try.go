@@ -12,16 +12,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// RuleSample is one order with its customer, on which a rule is tried.
+// RuleSample is an order and customer to test a rule on.
 type RuleSample struct {
-	redemption string // the one that it was, if it was one
+	redemption string // ID of the sampled redemption, if any
 	Req        wire.RedeemRequest
-	Event      wire.Raw // metadata of a custom event, where it is about one
+	Event      wire.Raw // metadata of a custom event, if any
 }
 
-// TestValidationRule says what a validation rule, or a draft of it, would do to orders: those of the
-// request, or the last ones that were redeemed. It changes nothing. What a rule counts is taken for
-// unused.
+// TestValidationRule evaluates a rule or a draft of it on sample or recent orders. It writes
+// nothing and treats limits as unused.
 func (e *Offers) TestValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
 	rule, err := e.findRule(ctx, &c, id, core.RoleViewer)
 	if err != nil {
@@ -56,7 +55,7 @@ func (e *Offers) TestValidationRule(ctx context.Context, c core.Call, id string,
 	return out, nil
 }
 
-// ruleSamples are the orders of the request, then the last redemptions.
+// ruleSamples returns the request's samples, then recent redemptions.
 func (e *Offers) ruleSamples(ctx context.Context, c *core.Call, req *wire.ValidationRuleTest) ([]RuleSample, error) {
 	last := req.Last.Or(0)
 	if len(req.Samples)+int(min(last, wire.RuleSamplesMax)) == 0 {
@@ -85,7 +84,7 @@ func (e *Offers) ruleSamples(ctx context.Context, c *core.Call, req *wire.Valida
 	return samples, nil
 }
 
-// AsRequested is the request of a redemption, as far as it is kept.
+// AsRequested reconstructs a redemption's request from its stored fields.
 func AsRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
 	req.Metadata, req.Now = r.Metadata, r.Date
 	if r.CustomerID != "" {
@@ -102,7 +101,7 @@ func AsRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
 		it := r.Order.Items[i].OrderItem
 		if before, ok := it.InitialQuantity.Get(); ok {
 			if before == 0 {
-				continue // the discount put it into the order
+				continue // added by the discount
 			}
 			it.Quantity, it.Amount = it.InitialQuantity, it.InitialAmount
 		}
@@ -143,7 +142,7 @@ func (e *Offers) TryRule(ctx context.Context, c core.Call, rule *catalog.Validat
 	}
 	q := ask()
 	rules.Explain(&q, func(promo.RuleCheck) {})
-	if err := r.readPast(ctx); err != nil { // a rule has asked for it by now, or never will
+	if err := r.readPast(ctx); err != nil { // the pass above determined whether it is needed
 		return nil, err
 	}
 	q = ask()

@@ -14,16 +14,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ruleCache keeps validation rules as they are evaluated.
 type ruleCache struct {
 	core.Decoded[catalog.ValidationRule, promo.Rules]
 }
 
-// rulesDecodedMax bounds the cache: a rule with all the values that it may have takes some
-// 20 KiB.
+// rulesDecodedMax bounds the cache. The largest rule takes about 20 KiB.
 const rulesDecodedMax = 1_000
 
-// Of returns a rule as it is evaluated. False: it cannot be read.
+// Of returns a compiled rule, or false if it is unreadable.
 func (k *ruleCache) Of(rule *catalog.ValidationRule) (*promo.Rules, bool) {
 	if rule == nil {
 		return nil, false
@@ -38,26 +36,25 @@ func (k *ruleCache) Of(rule *catalog.ValidationRule) (*promo.Rules, bool) {
 	})
 }
 
-// partRule is one validation rule that a code follows, for one look.
+// partRule is one of a code's validation rules, valid for one load.
 type partRule struct {
-	*catalog.ValidationRule              // nil: it is gone
-	rules                   *promo.Rules // nil: it cannot be read
-	takes                   []int        // of its limits: the place among those of the code, -1 for none
+	*catalog.ValidationRule              // nil if deleted
+	rules                   *promo.Rules // nil if unreadable
+	takes                   []int        // index of each rule limit in the code's limits, or -1
 }
 
-// brokenRule is the first validation rule that a request does not meet.
+// brokenRule is the first validation rule that a request fails.
 type brokenRule struct {
 	refusal coupon.Outcome
 	details string
-	rule    *catalog.ValidationRule // nil: it is gone
-	key     string                  // of the rule within it
+	rule    *catalog.ValidationRule // nil if deleted
+	key     string                  // of the failed condition
 	demand  promo.Demand
 }
 
-// orderAmounts are those of the order as rules see it.
 type orderAmounts struct{ amount, initial, total int64 }
 
-// findRules reads which validation rules the code follows.
+// findRules loads the validation rules of the code and its campaign.
 func (ld *loader) findRules(p *redeemable) {
 	p.rules = nil
 	if !p.there {
@@ -80,8 +77,8 @@ func (ld *loader) addRule(p *redeemable, rule *catalog.ValidationRule) {
 	p.rules = append(p.rules, one)
 }
 
-// beforeCode notes what the order costs before this code: what it adds must not help it to
-// meet a rule.
+// beforeCode captures the order before the code, so that its own free items cannot satisfy its
+// rules.
 func (ev *Evaluation) beforeCode(p *part) {
 	if len(p.rules) == 0 {
 		return
@@ -98,8 +95,8 @@ func (ev *Evaluation) beforeCode(p *part) {
 	}
 }
 
-// followRules evaluates the validation rules of the code. What they count is checked once more
-// together with the redemption, as far as they rest on it.
+// followRules evaluates the code's validation rules. The shard rechecks the limits that the result
+// relies on.
 func (ev *Evaluation) followRules(p *part) {
 	p.broken = brokenRule{}
 	for i := range p.takes {
@@ -107,7 +104,7 @@ func (ev *Evaluation) followRules(p *part) {
 	}
 	for i := range p.rules {
 		one := &p.rules[i]
-		if one.rules == nil { // a later version wrote it: what cannot be read lets nothing pass
+		if one.rules == nil { // written by a newer version; fail closed
 			p.broken = brokenRule{refusal: coupon.OrderRules, details: "This version cannot read a validation rule of the voucher", rule: one.ValidationRule}
 			ev.E.Metrics.RulesUnanswered.Inc()
 			return
@@ -156,13 +153,13 @@ func (ev *Evaluation) ruleRequest(p *part, rule *partRule) promo.RuleRequest {
 	return q
 }
 
-// ruleContext is what rules ask of a request that it does not say itself.
+// ruleContext supplies rules with data that is not in the request.
 type ruleContext struct {
 	ev *Evaluation
 	p  *part
 }
 
-// Customer is who the request is about. Who comes into being with it does so now.
+// Customer returns the request's customer. A new one has the current time as its creation time.
 func (k *ruleContext) Customer() (c *wire.Customer, created int64) {
 	who := k.ev.who()
 	if who == nil {
@@ -171,22 +168,22 @@ func (k *ruleContext) Customer() (c *wire.Customer, created int64) {
 	return &who.said, cmp.Or(who.created, k.ev.Now)
 }
 
-// IsHolder reports whether the code was given to the customer.
+// IsHolder reports whether the customer owns the code.
 func (k *ruleContext) IsHolder() bool {
 	holder := k.p.Look.View.Holder
 	return holder != (coupon.ID{}) && holder == k.ev.customer.Who()
 }
 
-// Past is what the customer ordered before. Where it has not been read yet the engine looks again.
+// Past returns the customer's order history. If that is not loaded, the attempt is repeated.
 func (k *ruleContext) Past() promo.Past {
 	past, _ := k.ev.Past()
 	return past
 }
 
-// inSegment reports whether the customer is in a segment.
+// InSegment reports whether the customer is in a segment.
 func (k *ruleContext) InSegment(segment string) (in, known bool) { return k.ev.inSegment(segment) }
 
-// inCollection reports whether a line's product is in a collection.
+// InCollection reports whether a line's product is in a collection.
 func (k *ruleContext) InCollection(collection string, line int) (in, known bool) {
 	return k.ev.inCollection(collection, line)
 }
@@ -194,15 +191,15 @@ func (k *ruleContext) InCollection(collection string, line int) (in, known bool)
 // IsCollection reports whether a text names a collection, and no product or SKU.
 func (k *ruleContext) IsCollection(text string) bool { return k.ev.isCollection(text) }
 
-// Product is what is stored of a line's product.
+// Product returns the catalog data of a line's product.
 func (k *ruleContext) Product(line int) (metadata wire.Raw, price int64, priced bool) {
 	return k.ev.productOf(line)
 }
 
-// ruleCheckPrefix begins the name of the check of a whole validation rule.
+// ruleCheckPrefix starts the name of the check for a whole validation rule.
 const ruleCheckPrefix = "validation_rule "
 
-// explainRules shows each rule of the code's validation rules, then what they say together.
+// explainRules appends a check for each validation rule, followed by its conditions.
 func (ev *Evaluation) explainRules(p *part, checks []wire.ExplainCheck) []wire.ExplainCheck {
 	for i := range p.rules {
 		one := &p.rules[i]
@@ -225,7 +222,7 @@ func (ev *Evaluation) explainRules(p *part, checks []wire.ExplainCheck) []wire.E
 	return checks
 }
 
-// shownCheck is one rule of a validation rule for a person. refusal is that of the whole.
+// shownCheck renders one condition, given the outcome of the whole rule.
 func shownCheck(c promo.RuleCheck, refusal coupon.Outcome) wire.ExplainCheck {
 	if refusal == coupon.OK {
 		refusal = coupon.OrderRules
@@ -237,10 +234,9 @@ func shownCheck(c promo.RuleCheck, refusal coupon.Outcome) wire.ExplainCheck {
 	return shown
 }
 
-// languagesMax is how many languages of a request are looked at.
 const languagesMax = 10
 
-// Languages are those in which the caller wants to be told, the best first.
+// Languages returns the caller's accepted languages in order of preference.
 func Languages(c *core.Call) []string {
 	if c.Languages == "" {
 		return nil

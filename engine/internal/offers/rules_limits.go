@@ -10,16 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Rules on uses and budgets count like the limits of a campaign: each is a take, which the shard
-// checks together with the redemption. So two at one instant cannot both have the last use. Every
-// redemption counts, also one that another rule lets pass; only what the rules rely on may
-// refuse it.
+// Usage and budget conditions use the same counters as campaign limits, which the shard checks
+// atomically with the redemption. Every redemption counts, but only the limits that its rule result
+// relies on can decline it.
 
-// boundless is the number of a limit that counts and does not refuse.
+// boundless is the maximum of a limit that only counts.
 const boundless = coupon.AmountMax
 
-// readRuleLimits finds what the rules of the code count, after the limits of its campaign: one
-// that counts the same has the same take.
+// readRuleLimits adds the rules' limits after the campaign's, sharing equivalent counters.
 func (ld *loader) readRuleLimits(p *redeemable) {
 	for i := range p.rules {
 		one := &p.rules[i]
@@ -34,7 +32,7 @@ func (ld *loader) readRuleLimits(p *redeemable) {
 
 func (ld *loader) takeForRule(p *redeemable, l *promo.RuleLimit) int {
 	want := catalog.Limit{Scope: l.Scope, Identifier: l.Identifier, Period: l.Period, Measure: l.Measure, Most: boundless}
-	if p.campaign == nil { // such a code stands for itself
+	if p.campaign == nil { // a standalone code is its own campaign
 		switch l.Scope {
 		case wire.ScopePerCampaign:
 			want.Scope = wire.ScopePerCode
@@ -75,7 +73,7 @@ func (in *input) zoneOf(c *catalog.Campaign) *time.Location {
 	return in.E.ZoneOf(in.project, c)
 }
 
-// roomOf is what is left of the limits of a rule, for what this redemption takes.
+// roomOf reports whether each of a rule's limits has capacity for this redemption.
 func (ev *Evaluation) roomOf(p *part, rule *partRule) (room []promo.RuleRoom) {
 	for i, l := range rule.rules.Limits() {
 		at := rule.takes[i]
@@ -102,8 +100,8 @@ func (ev *Evaluation) roomOf(p *part, rule *partRule) (room []promo.RuleRoom) {
 	return room
 }
 
-// ofRule reports a take of a rule, whose refusal only says that somebody else was faster: the
-// rules are asked again.
+// ofRule reports whether a limit comes from a rule. Its decline means a lost race, so the rules are
+// evaluated again.
 func (p *part) ofRule(take uint8) bool {
 	return take > 0 && int(take) <= len(p.takes) && p.takes[take-1].Limit != p.limits[take-1].Most
 }

@@ -12,12 +12,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// scheduleCache keeps the schedules of campaigns as they are evaluated.
 type scheduleCache struct {
 	core.Decoded[catalog.Campaign, promo.Schedule]
 }
 
-// of returns the schedule of a campaign that has one. False: it cannot be read.
+// of returns a campaign's decoded schedule, or false if it is unreadable.
 func (s *scheduleCache) of(c *catalog.Campaign) (*promo.Schedule, bool) {
 	return s.Find(c, func() (promo.Schedule, error) {
 		var w wire.Schedule
@@ -28,21 +27,20 @@ func (s *scheduleCache) of(c *catalog.Campaign) (*promo.Schedule, bool) {
 	})
 }
 
-// window is when something is open. Its intervals begin to count at start.
+// window is a schedule whose intervals count from start.
 type window struct {
 	*promo.Schedule
 	start int64
 }
 
-// follow finds out whether a window is open, and how long that stays so. All must be.
+// follow adds a window and narrows the interval in which the open state is valid.
 func (p *redeemable) follow(ld *loader, w window) {
 	p.windows = append(p.windows, w)
 	open, same := w.At(ld.Now, w.start, ld.zoneOf(p.campaign))
 	p.closed, p.from, p.until = p.closed || !open, max(p.from, same.From), min(p.until, same.Until)
 }
 
-// followTerms finds what the code says for itself beside its campaign. Terms that cannot be read,
-// since a later version wrote them, open nothing.
+// followTerms loads the code's own terms. Unreadable ones, from a newer version, fail closed.
 func (p *redeemable) followTerms(ld *loader) {
 	p.terms = nil
 	d := ld.E.TermsOf(ld.View, ld.project, p.Look.View.Code)
@@ -63,8 +61,8 @@ func (p *redeemable) followTerms(ld *loader) {
 	p.follow(ld, window{terms.schedule, start})
 }
 
-// followSchedule finds out whether the campaign is open, and how long that stays so. One
-// that cannot be read, since a later version wrote it, opens nothing.
+// followSchedule loads the campaign's schedule. An unreadable one, from a newer version, fails
+// closed.
 func (p *redeemable) followSchedule(ld *loader) {
 	if len(p.campaign.Schedule) == 0 {
 		return
@@ -75,7 +73,7 @@ func (p *redeemable) followSchedule(ld *loader) {
 	}
 }
 
-// ScheduleShown is a schedule in the words of the API.
+// ScheduleShown decodes a stored schedule.
 func ScheduleShown(text json.RawMessage) wire.Schedule {
 	if len(text) == 0 {
 		return wire.Schedule{}
@@ -87,10 +85,10 @@ func ScheduleShown(text json.RawMessage) wire.Schedule {
 	return w
 }
 
-// scheduleStart is when the intervals of a campaign begin to count.
+// scheduleStart returns the origin of a campaign's intervals.
 func scheduleStart(c *catalog.Campaign) int64 { return cmp.Or(c.Start, c.Created) }
 
-// CompileSchedule checks a schedule and brings it into the catalog's form.
+// CompileSchedule validates and encodes a schedule.
 func CompileSchedule(c *core.Call, w *wire.Schedule) (json.RawMessage, error) {
 	if w.Empty() {
 		return nil, nil
@@ -105,7 +103,6 @@ func CompileSchedule(c *core.Call, w *wire.Schedule) (json.RawMessage, error) {
 	return text, nil
 }
 
-// patchSchedule changes the parts of a schedule that the request names.
 func patchSchedule(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) (patch catalog.Patch[json.RawMessage], err error) {
 	said := wire.ScheduleUpdate{ValidityTimeframe: req.ValidityTimeframe, ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours}
 	if !SaysSchedule(&said) {
@@ -122,7 +119,7 @@ func SaysSchedule(req *wire.ScheduleUpdate) bool {
 	return req.ValidityTimeframe.Set || req.ValidityDayOfWeek.Set || req.ValidityHours.Set
 }
 
-// PatchedSchedule is a schedule with the parts that an update names.
+// PatchedSchedule applies a partial update to w.
 func PatchedSchedule(w wire.Schedule, req *wire.ScheduleUpdate) *wire.Schedule {
 	if frame := &req.ValidityTimeframe; frame.Set {
 		if w.ValidityTimeframe = &frame.Value; frame.Null {
@@ -140,10 +137,10 @@ func PatchedSchedule(w wire.Schedule, req *wire.ScheduleUpdate) *wire.Schedule {
 	return &w
 }
 
-// opensAgain says when all windows of a code are open next.
+// opensAgain describes when the code is next active.
 func (ev *Evaluation) opensAgain(p *part) string {
 	if len(p.windows) == 0 {
-		return "" // what it says of that cannot be read
+		return "" // the schedule is unreadable
 	}
 	switch at, never := ev.nextOpen(p, ev.Now); {
 	case never:
@@ -154,7 +151,7 @@ func (ev *Evaluation) opensAgain(p *part) string {
 	return ""
 }
 
-// nextOpen is the first instant, from one on, at which all windows of a code are open; 0 where none was found.
+// nextOpen returns the first time at or after from when all windows are open, or 0.
 func (ev *Evaluation) nextOpen(p *part, from int64) (at int64, never bool) {
 	at, zone := from, ev.zoneOf(p.campaign)
 	for range opensStepsMax {
@@ -174,5 +171,5 @@ func (ev *Evaluation) nextOpen(p *part, from int64) (at int64, never bool) {
 	return 0, false
 }
 
-// opensStepsMax bounds the search for an instant at which several windows are open.
+// opensStepsMax bounds that search.
 const opensStepsMax = 100

@@ -14,14 +14,12 @@ import (
 
 var schemaKind = core.DocumentKind{Kind: catalog.DocumentSchema, Name: "metadata schema", Op: core.OpSchema, Invalid: wire.KeyInvalidPayload}
 
-// schemaContent is what the catalog keeps of a metadata schema. What it is about is the
-// document's key.
+// schemaContent is a stored metadata schema. Its object type is the document key.
 type schemaContent struct {
 	Properties  wire.Raw `json:"properties"`
 	DefinedOnly bool     `json:"allow_defined_only,omitempty"`
 }
 
-// schemaCache keeps schemas as they are asked.
 type schemaCache struct {
 	core.Decoded[catalog.Document, promo.Schema]
 }
@@ -40,7 +38,7 @@ func (k *schemaCache) Of(d *catalog.Document) (*promo.Schema, bool) {
 	})
 }
 
-// Objects that have metadata, as schemas name them.
+// Object types that can have a schema.
 const (
 	schemaCampaign   = "campaign"
 	SchemaCustomer   = "customer"
@@ -52,16 +50,15 @@ const (
 	schemaVoucher    = "voucher"
 )
 
-// CheckMetadata refuses metadata that do not meet the project's schema for such objects. field
-// is where they stand in the request. Whoever writes an object with metadata calls it, with
-// the metadata as they will be. An object without any is not asked for those that the schema
-// requires: clients that know of no metadata go on working.
+// CheckMetadata validates metadata against the project's schema for an object type. field is its
+// path in the request. Every write must call it with the resulting metadata. Empty metadata skips
+// required properties, so that clients that send none keep working.
 func (e *Offers) CheckMetadata(c *core.Call, object, field string, metadata []byte) error {
 	return e.metadataMeets(e.core.Catalog.View(), c, object, field, metadata)
 }
 
-// checkChanged is CheckMetadata for a change of an object. Metadata that it leaves as they were
-// are not asked: a new schema does not stop other changes.
+// checkChanged is CheckMetadata for an update. Unchanged metadata is skipped, so that a new schema
+// does not block other changes.
 func (e *Offers) checkChanged(c *core.Call, object string, before, now []byte) error {
 	if bytes.Equal(before, now) {
 		return nil
@@ -69,13 +66,13 @@ func (e *Offers) checkChanged(c *core.Call, object string, before, now []byte) e
 	return e.CheckMetadata(c, object, "metadata", now)
 }
 
-// schemaOf returns nil where there is none.
+// schemaOf returns nil if there is no schema.
 func (e *Offers) schemaOf(v catalog.View, project uint32, name string) *promo.Schema {
 	d, ok := v.DocumentByRef(project, catalog.DocumentSchema, name)
 	if !ok {
 		return nil
 	}
-	// One that a later version wrote is not enforced by this one: nobody could write.
+	// A schema from a newer version is not enforced, since it would block all writes.
 	schema, _ := e.Schemas.Of(d)
 	return schema
 }
@@ -97,8 +94,7 @@ func (e *Offers) metadataMeets(v catalog.View, c *core.Call, object, field strin
 	return err
 }
 
-// OwnProject refuses a project to which the caller's key does not belong. The paths of the
-// management API name one.
+// OwnProject verifies that the project in a management API path is the caller's.
 func (e *Offers) OwnProject(_ context.Context, c core.Call, project string) error {
 	if p := ProjectOf(&c, e.core.Catalog.View()); p == nil || p.ID != project {
 		return core.Missing(&c, "project", project)
@@ -106,8 +102,8 @@ func (e *Offers) OwnProject(_ context.Context, c core.Call, project string) erro
 	return nil
 }
 
-// PutMetadataSchema changes the schema that ref names. Without ref it creates one, or changes
-// the one that is about the same objects. It holds for what is written from then on.
+// PutMetadataSchema updates the schema named by ref. Without ref it upserts by object type. It
+// applies to later writes only.
 func (e *Offers) PutMetadataSchema(ctx context.Context, c core.Call, ref string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
 		return nil, err
@@ -136,7 +132,7 @@ func (e *Offers) PutMetadataSchema(ctx context.Context, c core.Call, ref string,
 	return renderSchema(d), nil
 }
 
-// MetadataSchema reads a schema by its id, or by what it is about.
+// MetadataSchema returns a schema by ID or object type.
 func (e *Offers) MetadataSchema(ctx context.Context, c core.Call, ref string) (*wire.MetadataSchema, error) {
 	d, err := e.core.FindDocument(ctx, &c, schemaKind, ref, core.RoleViewer)
 	if err != nil {
@@ -145,14 +141,13 @@ func (e *Offers) MetadataSchema(ctx context.Context, c core.Call, ref string) (*
 	return renderSchema(d), nil
 }
 
-// MetadataSchemas lists schemas that filters let through, as in Page; ref is the name under which
-// the list carries them.
+// MetadataSchemas lists the schemas that match filters (see Page). ref is the list's data field.
 func (e *Offers) MetadataSchemas(ctx context.Context, c core.Call, ref, filters string) (*wire.List[wire.MetadataSchema], error) {
 	return ListDocuments(ctx, e, &c, schemaKind, Page{Limit: catalog.PageMax, Filters: filters}, ref, nil,
 		func(_ catalog.View, d *catalog.Document) wire.MetadataSchema { return *renderSchema(d) })
 }
 
-// DeleteMetadataSchema deletes a schema: such objects may have any metadata.
+// DeleteMetadataSchema deletes a schema, allowing any metadata.
 func (e *Offers) DeleteMetadataSchema(ctx context.Context, c core.Call, ref string) error {
 	if err := e.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
 		return err

@@ -8,8 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// checkSchemas holds the metadata of a request against the project's schemas. A validation
-// asks, too: what is valid can be redeemed.
+// checkSchemas validates a request's metadata against the project's schemas.
 func (in *input) checkSchemas() error {
 	if !in.View.HasDocuments() {
 		return nil
@@ -33,8 +32,8 @@ func (in *input) checkSchemas() error {
 	return in.E.orderMeetsSchemas(in.View, in.C, in.req.Order, "order.")
 }
 
-// orderMeetsSchemas holds the metadata of an order and its lines against the project's schemas.
-// The fields of errors begin with prefix.
+// orderMeetsSchemas validates the metadata of an order and its lines. Error fields start with
+// prefix.
 func (e *Offers) orderMeetsSchemas(v catalog.View, c *core.Call, o *wire.Order, prefix string) error {
 	if !v.HasDocuments() {
 		return nil

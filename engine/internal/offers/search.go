@@ -13,19 +13,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// SearchField is the member of a filter that names no field: any text of the object has to
-// contain what it says.
+// SearchField is the filter key that matches a substring in any string field.
 const SearchField = "$search"
 
-// search is a text that people look for, without a look at capitals.
+// search is a case-insensitive search term.
 type search struct {
 	said    string
 	text    string
-	encoded []byte // as the JSON of an object has it
+	encoded []byte // JSON-escaped
 	spelt   heardText
 }
 
-// readSearch returns what a filter looks for, if it names no field.
+// readSearch parses a SearchField filter.
 func readSearch(filter []byte) (search, bool) {
 	var said map[string]string
 	if json.Unmarshal(filter, &said) != nil || len(said) != 1 || said[SearchField] == "" {
@@ -36,13 +35,14 @@ func readSearch(filter []byte) (search, bool) {
 	return search{said[SearchField], text, encoded[1 : len(encoded)-1], asHeard(text)}, true
 }
 
-// finds asks about an object, given as its JSON. Most objects are told from that as a whole.
+// finds tests an object's JSON. A substring check rejects most objects without decoding.
 func (s search) finds(object []byte) bool {
 	var value any
 	return bytes.Contains(bytes.ToLower(object), s.encoded) && json.Unmarshal(object, &value) == nil && s.isIn(value) || s.isInName(object)
 }
 
-// isInName forgives what cannot be heard, in the object's own name alone. Codes have none: a search may choose those that are deleted.
+// isInName matches the name field, ignoring accents. Codes have no name and stay exact, since a
+// search can select them for deletion.
 func (s search) isInName(object []byte) bool {
 	if s.spelt[0] == "" || s.spelt[0] == s.text && utf8.RuneCount(object) == len(object) {
 		return false
@@ -54,7 +54,8 @@ func (s search) isInName(object []byte) bool {
 	return s.spelt.isIn(name)
 }
 
-// heardText is a text in small letters without its accents, and the same with ue for ü. web/src/spelling.ts has them for the pages.
+// heardText is lowercase text without accents, in two forms: ü as u and as ue. web/src/spelling.ts
+// mirrors it.
 type heardText [2]string
 
 func (h heardText) isIn(name string) bool {
@@ -65,7 +66,7 @@ func (h heardText) isIn(name string) bool {
 func asHeard(text string) heardText {
 	parted := strings.ReplaceAll(norm.NFD.String(strings.ToLower(text)), "ß", "ss")
 	bare := func(r rune) rune {
-		if r >= '\u0300' && r <= '\u036f' { // the block of combining accents
+		if r >= '\u0300' && r <= '\u036f' { // combining diacritical marks
 			return -1
 		}
 		return r
@@ -73,8 +74,7 @@ func asHeard(text string) heardText {
 	return heardText{strings.Map(bare, parted), strings.Map(bare, strings.ReplaceAll(parted, "\u0308", "e"))}
 }
 
-// words are members that say what an object is, in words of the API: whoever looks for "gift"
-// does not mean every gift card.
+// words hold API constants. A search for "gift" should not match every gift card.
 var words = []string{"object", "type", "campaign_type", "status", "result", "effect", "data_ref", "url", "assets", stateMember}
 
 func (s search) isIn(value any) bool {
@@ -93,13 +93,14 @@ func (s search) isIn(value any) bool {
 	return false
 }
 
-// drawn is an id that Scrip has made, in small letters.
+// drawn matches a lowercased Scrip ID.
 var drawn = regexp.MustCompile(`^[a-z_]+_[0-9a-z]{16,}$`)
 
-// idPartMin is the least that is taken for a piece of an id. Four letters that somebody reads out are in one id of some ten thousand.
+// idPartMin is the shortest text matched inside IDs. Four characters occur by chance in about one
+// ID in 10,000.
 const idPartMin = 6
 
-// isChanceIn says whether the text is in a member only because ids have all sorts of letters.
+// isChanceIn reports whether a match is likely a coincidence inside a random ID.
 func (s search) isChanceIn(key string, member any) bool {
 	id, _ := member.(string)
 	isID := key == "id" || strings.HasSuffix(key, "_id") && key != "source_id"

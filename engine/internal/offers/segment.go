@@ -11,11 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What uses a segment must not overtake its change.
+// Segment changes are fenced, because rules depend on them.
 var segmentKind = core.DocumentKind{Kind: catalog.DocumentSegment, Name: "segment", Op: core.OpSegment, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 
-// CreateSegment creates a segment of the customers that the request lists, or of those who
-// meet its filter whenever somebody asks.
+// CreateSegment creates a static or filter-based customer segment.
 func (e *Offers) CreateSegment(ctx context.Context, c core.Call, req *wire.SegmentCreate) (*wire.Segment, error) {
 	if err := e.MayEdit(ctx, &c); err != nil {
 		return nil, err
@@ -48,7 +47,6 @@ func (e *Offers) CreateSegment(ctx context.Context, c core.Call, req *wire.Segme
 	return e.renderSegment(e.core.Catalog.View(), d), nil
 }
 
-// customersNamed finds customers by their ids or source ids.
 func (e *Offers) customersNamed(c *core.Call, refs []string) (list members, err error) {
 	p := ProjectOf(c, e.core.Catalog.View())
 	var v shard.CustomerView
@@ -61,7 +59,7 @@ func (e *Offers) customersNamed(c *core.Call, refs []string) (list members, err 
 	return list, nil
 }
 
-// Segment reads a segment by its id or name.
+// Segment returns a segment by ID or name.
 func (e *Offers) Segment(ctx context.Context, c core.Call, ref string) (*wire.Segment, error) {
 	d, err := e.core.FindDocument(ctx, &c, segmentKind, ref, core.RoleViewer)
 	if err != nil {
@@ -76,7 +74,7 @@ func (e *Offers) Segments(ctx context.Context, c core.Call, p Page) (*wire.List[
 		func(v catalog.View, d *catalog.Document) wire.Segment { return *e.renderSegment(v, d) })
 }
 
-// DeleteSegment deletes a segment. What asks for it gets no answer from then on.
+// DeleteSegment deletes a segment. Conditions on it then evaluate to unknown.
 func (e *Offers) DeleteSegment(ctx context.Context, c core.Call, ref string) error {
 	return e.core.DeleteDocument(ctx, &c, segmentKind, ref)
 }
@@ -103,7 +101,7 @@ func (e *Offers) CustomerSegments(ctx context.Context, c core.Call, ref string) 
 	return out, nil
 }
 
-// isInSegment asks for a customer by id. Who was forgotten is in none.
+// isInSegment tests a customer by ID. An erased customer is in no segment.
 func (e *Offers) isInSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, id coupon.ID) bool {
 	var who shard.CustomerView
 	if !e.core.ShardOf(id.Slot).State.Customer(p.Ordinal, id, &who) {
@@ -133,7 +131,7 @@ func (e *Offers) renderSegment(v catalog.View, d *catalog.Document) *wire.Segmen
 	out := &wire.Segment{ID: d.ID, Name: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "segment"}
 	var content setContent
 	if err := ReadContent(d.Body, &content); err != nil {
-		return out // a later version wrote it
+		return out // written by a newer version
 	}
 	if out.Type, out.Filter = content.Type, content.Filter; out.Type == wire.SegmentStatic {
 		out.CustomersCount = wire.Some(int64(len(e.segmentCustomers(v, d))))

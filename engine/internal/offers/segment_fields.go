@@ -12,15 +12,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Filters of segments and collections ask for fields by name. These are the names, and what
-// they stand for. CONTRIBUTING.md lists what else a new condition of a segment needs.
+// This file defines the filter fields of segments and collections. See CONTRIBUTING.md for adding a
+// condition.
 
 const (
 	metadataField = "metadata."
 	summaryField  = "summary."
 )
 
-// customerSegmentFields are the fields of a customer beside metadata and summary.
+// customerSegmentFields are the fields other than metadata and summary.
 var customerSegmentFields = map[string]func(*profile) string{
 	"source_id":           func(p *profile) string { return p.said.SourceID },
 	"name":                func(p *profile) string { return p.said.Name },
@@ -46,7 +46,7 @@ func instantOrNone(ms int64) string {
 	return coupon.FormatInstant(ms)
 }
 
-// customerFacts is a customer as filters ask: the profile, and what the customer did.
+// customerFacts is the input of a segment filter.
 type customerFacts struct {
 	*profile
 	summary wire.Raw
@@ -76,7 +76,7 @@ func memberAt(object wire.Raw, path string) []byte {
 	return value
 }
 
-// jsonText writes a text as JSON, and nothing for an empty one.
+// jsonText encodes a JSON string, or returns nil if it is empty.
 func jsonText(text string) []byte {
 	if text == "" {
 		return nil
@@ -88,9 +88,10 @@ func jsonText(text string) []byte {
 	return value
 }
 
-// customerFilter reads the filter of a segment, and refuses fields that no customer has.
+// customerFilter validates a segment's filter and its field names.
 func customerFilter(c *core.Call, text wire.Raw) error {
-	summary, err := json.Marshal(&wire.CustomerSummary{Orders: wire.CustomerOrders{LastOrderDate: 1}}) // what is zero is left out
+	// a zero date would be omitted
+	summary, err := json.Marshal(&wire.CustomerSummary{Orders: wire.CustomerOrders{LastOrderDate: 1}})
 	if err != nil {
 		return core.AsWire(c, err)
 	}
@@ -113,7 +114,7 @@ func checkFilter(c *core.Call, text wire.Raw, known func(field string) bool) err
 	return nil
 }
 
-// productFields are the names of what productField knows beside metadata.
+// productFields are the fields of goodsField other than metadata.
 var productFields = []string{"attributes", "created_at", "currency", "id", "image_url", "name", "object", "price", "product_id",
 	"sku", "source_id", "updated_at"}
 
@@ -123,12 +124,11 @@ func productFilter(c *core.Call, text wire.Raw) error {
 	})
 }
 
-// goods is a product or a SKU as filters ask. A SKU has the fields of its product where it has
-// none of its own.
+// goods is a catalog product or SKU. A SKU inherits missing fields from its product.
 type goods struct {
-	Product, Sku *catalog.Document // one of them may be nil
-	of           *goodsContent     // the product's
-	own          *goodsContent     // the SKU's
+	Product, Sku *catalog.Document // either may be nil
+	of           *goodsContent
+	own          *goodsContent
 }
 
 func (g *goods) field(name string) []byte {

@@ -18,35 +18,35 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Lists are stored in the order of creation, by campaign, customer and the like. Every other
-// filter or order is answered here, by looking at the objects themselves.
+// The views index lists by creation time, campaign, customer and similar keys. Other filters and
+// sort orders scan the objects here.
 
 const (
-	// SelectMax is how many objects one page looks at, some 50 ms. A list with more of them
-	// is read on with next_cursor, and its total is an estimate.
+	// SelectMax bounds the objects scanned per page, to about 50 ms. A longer list continues with
+	// next_cursor and has an estimated total.
 	SelectMax = 5_000
-	// selectBatch is how many of them are read at a time.
+	// selectBatch is the read size of a scan.
 	selectBatch = 500
 )
 
-// plain reports a page that the stored order alone answers.
+// plain reports whether the page needs no scan.
 func (p *Page) plain() bool {
 	return p.Filters == "" && strings.TrimPrefix(cmp.Or(p.Order, "created_at"), "-") == "created_at"
 }
 
-// wanted asks the filters of a request about one object after the other. Nil wants all.
+// wanted applies a request's filters. A nil value matches everything.
 type wanted struct {
 	filters []*promo.Filter
 	search  []search
-	paths   map[string]string // of the fields that they name
+	paths   map[string]string // by field name
 	now     int64
 	zone    *time.Location
 	members wire.Members
 	at      MemberReader
 }
 
-// ReadFilters reads filters, all of which an object must meet. Names that the object does not
-// have are refused: a filter that is ignored shows what was to be left out.
+// ReadFilters parses filters, all of which must match. Unknown fields are rejected, since ignoring
+// one would return excluded objects.
 func (e *Offers) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, said string) (*wanted, error) {
 	if said == "" {
 		return nil, nil
@@ -80,7 +80,7 @@ func (e *Offers) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, said st
 	return w, nil
 }
 
-// Takes asks about an object, given as its JSON.
+// Takes tests an object's JSON.
 func (w *wanted) Takes(object []byte) bool {
 	if w == nil {
 		return true
@@ -93,8 +93,7 @@ func (w *wanted) Takes(object []byte) bool {
 	return !slices.ContainsFunc(w.filters, func(f *promo.Filter) bool { return !f.Meets(w.now, w.zone, of) })
 }
 
-// Only is the one value of a field that every filter lets through, so that a stored list can
-// answer it.
+// Only returns the single value that the filters allow for a field, for an index lookup.
 func (w *wanted) Only(fields ...string) (value string) {
 	if w == nil {
 		return ""
@@ -109,7 +108,7 @@ func (w *wanted) Only(fields ...string) (value string) {
 	return value
 }
 
-// Between are the instants of creation that the filters let through; 0 is no bound.
+// Between narrows a range of creation times by the filters; 0 is unbounded.
 func (w *wanted) Between(from, until int64) (int64, int64) {
 	if w == nil {
 		return from, until
@@ -124,27 +123,27 @@ func (w *wanted) Between(from, until int64) (int64, int64) {
 	return from, until
 }
 
-// Entry is an object of a list with its place in the list.
+// Entry is a list object with its position.
 type Entry[T any] struct {
 	At     views.Position
 	Object T
 }
 
-// Listing is a stored list for SelectPage.
+// Listing is the source of SelectPage.
 type Listing[T any] struct {
 	Shape  *Shape
 	Cursor cursorKind
 	Wanted *wanted
 	// Encode appends the JSON that filters see.
 	Encode func(dst []byte, object *T) ([]byte, error)
-	// Read returns what follows a place, newest first if descending.
+	// Read returns the entries after a position.
 	Read func(after views.Position, limit int, descending bool) ([]Entry[T], views.PageInfo, error)
 	// named may be nil.
 	named byText[T]
 }
 
-// SelectPage reads a page of the objects that are wanted. A list of up to SelectMax objects is
-// read whole: it can be put in any order, and its total is exact.
+// SelectPage returns a page of matching objects. A list of up to SelectMax objects is read in full,
+// so it supports any order and has an exact total.
 func SelectPage[T any](e *Offers, c *core.Call, p Page, l *Listing[T]) (*wire.List[T], error) {
 	s := &selection[T]{Listing: l, out: EmptyList[T](l.Shape.list), limit: SizeOf(p)}
 	field := strings.TrimPrefix(p.Order, "-")
@@ -189,7 +188,6 @@ func SelectPage[T any](e *Offers, c *core.Call, p Page, l *Listing[T]) (*wire.Li
 	return nil, err
 }
 
-// selection is a page while it is read.
 type selection[T any] struct {
 	*Listing[T]
 	out        *wire.List[T]
@@ -197,20 +195,20 @@ type selection[T any] struct {
 	offset     int64
 	limit      int
 	descending bool
-	order      string // path of the member to order by; "" for the stored order
+	order      string // path of the sort field; "" for stored order
 	at         MemberReader
 
 	all     int64 // objects in the stored list
-	seen    int64 // those looked at
-	found   int64 // those wanted
+	seen    int64 // scanned
+	found   int64 // matched
 	next    views.Position
-	more    bool     // there is one more behind the page
-	keys    [][]byte // what the objects in out are ordered by
-	first   [][]byte // the JSON of objects that were found without the list
+	more    bool     // a match follows the page
+	keys    [][]byte // sort keys of out
+	first   [][]byte // JSON of the exact matches
 	encoded []byte
 }
 
-// start reads where the page begins. The cursor of a list in another order is a number.
+// start decodes the start of the page. With a custom order, the cursor is an offset.
 func (s *selection[T]) start(e *Offers, c *core.Call, p Page) (err error) {
 	if s.order == "" || p.Cursor == "" {
 		s.after, s.offset, err = e.startOf(c, p, s.Cursor)
@@ -226,7 +224,7 @@ func (s *selection[T]) start(e *Offers, c *core.Call, p Page) (err error) {
 	return err
 }
 
-// take looks at some objects, and reports that the page is done.
+// take scans a batch and reports whether the page is complete.
 func (s *selection[T]) take(batch []Entry[T], whole bool) (done bool, err error) {
 	for i := range batch {
 		if !whole && (len(s.out.Data) == s.limit || s.seen == SelectMax) {
@@ -282,7 +280,7 @@ func (s *selection[T]) finish(e *Offers, whole, more bool) {
 	}
 }
 
-// sort puts everything in order, and cuts the page out of it.
+// sort sorts all matches and cuts out the page.
 func (s *selection[T]) sort(e *Offers) {
 	places := make([]int, len(s.keys))
 	for i := range places {
@@ -306,7 +304,7 @@ func (s *selection[T]) sort(e *Offers) {
 	}
 }
 
-// compareValues orders JSON values: what is missing first, then numbers, then texts.
+// compareValues orders JSON values: missing, then numbers, then strings.
 func compareValues(a, b []byte) int {
 	rank := func(v []byte) int {
 		switch {
@@ -325,7 +323,7 @@ func compareValues(a, b []byte) int {
 	}
 	x, errX := strconv.ParseFloat(string(a), 64)
 	y, errY := strconv.ParseFloat(string(b), 64)
-	if errX != nil || errY != nil { // true and false
+	if errX != nil || errY != nil { // booleans
 		return bytes.Compare(a, b)
 	}
 	return cmp.Compare(x, y)

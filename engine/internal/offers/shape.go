@@ -11,22 +11,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Shape says under which names filters, orders and exports ask for the members of a kind of
-// object. Each member of its JSON has its path as a name: "redemption.redeemed_quantity".
+// Shape defines the field names of an object type for filters, sorting and exports. A field's name
+// is its JSON path, such as "redemption.redeemed_quantity".
 type Shape struct {
 	Object string       // in messages: "voucher"
-	list   string       // the name of its list
-	like   reflect.Type // whose JSON it is
-	// names are other names of paths.
+	list   string       // data field of its list
+	like   reflect.Type // the rendered type
+	// names maps aliases to paths.
 	names map[string]string
 }
 
-// ShapeOf is the shape of an object without names of its own.
+// ShapeOf returns the shape of T without aliases.
 func ShapeOf[T any](object, list string) *Shape {
 	return &Shape{Object: object, list: list, like: reflect.TypeFor[T]()}
 }
 
-// Path returns the path that a name means; false for a member that no such object has.
+// Path resolves a field name, or returns false if it is unknown.
 func (s *Shape) Path(name string) (string, bool) {
 	if path, ok := s.names[name]; ok {
 		return path, true
@@ -34,10 +34,10 @@ func (s *Shape) Path(name string) (string, bool) {
 	return name, hasMember(s.like, name)
 }
 
-// Names are the other names of paths.
+// Names returns the aliases.
 func (s *Shape) Names() []string { return slices.Sorted(maps.Keys(s.names)) }
 
-// Near says what a misspelt name was probably meant to be, as the end of a sentence.
+// Near returns a "did you mean" suffix for a misspelled name.
 func (s *Shape) Near(name string) string {
 	var known []string
 	eachField(s.like, func(key string, _ reflect.Type) { known = append(known, key) })
@@ -51,8 +51,7 @@ func (s *Shape) Near(name string) string {
 	return ""
 }
 
-// hasMember reports whether the JSON of a type may have a member at the path. What lies below
-// metadata only its owner knows.
+// hasMember reports whether t's JSON can have path. Any path below metadata is accepted.
 func hasMember(t reflect.Type, path string) bool {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -71,7 +70,7 @@ func hasMember(t reflect.Type, path string) bool {
 	return found
 }
 
-// eachField hands out the members that a struct writes, also those of embedded ones.
+// eachField visits a struct's JSON fields, including embedded ones.
 func eachField(t reflect.Type, see func(name string, of reflect.Type)) {
 	if t.Kind() != reflect.Struct {
 		return
@@ -88,7 +87,7 @@ func eachField(t reflect.Type, see func(name string, of reflect.Type)) {
 	}
 }
 
-// optional is the type of the value of a wire.Opt.
+// optional returns the value type of a wire.Opt.
 func optional(t reflect.Type) (reflect.Type, bool) {
 	if t.Kind() != reflect.Struct || !strings.HasPrefix(t.Name(), "Opt[") {
 		return nil, false
@@ -97,11 +96,10 @@ func optional(t reflect.Type) (reflect.Type, bool) {
 	return value.Type, ok
 }
 
-// stateMember is the member that encoders add for filters: in which states the object is.
+// stateMember is a synthetic filter field that lists an object's states.
 const stateMember = "$state"
 
-// sourceOf stands before the path of a customer's id: the member is the source id of that
-// customer, which the object itself does not have.
+// sourceOf prefixes the path of a customer ID to select that customer's source ID.
 const sourceOf = "$source_of "
 
 // MemberReader returns the JSON at a path of an object.
@@ -125,13 +123,13 @@ func (e *Offers) MemberReader(p *catalog.Project) MemberReader {
 	}
 }
 
-// isCaseless reports a member whose capitals do not matter: a code or an e-mail address.
+// isCaseless reports whether a field is compared without case.
 func isCaseless(p *catalog.Project, path string) bool {
 	name := path[strings.LastIndexByte(path, '.')+1:]
 	return !strings.Contains(path, "metadata.") && (name == "email" || name == "code" && !p.CaseSensitive)
 }
 
-// Names of Voucherify's filters and exports that are no paths.
+// Aliases from Voucherify's filters and exports.
 var (
 	voucherNames = map[string]string{
 		"active": stateMember, "status": stateMember, "voucher_type": "type", "campaign_name": "campaign", "campaign_ids": "campaign_id", "customer_id": "holder_id",

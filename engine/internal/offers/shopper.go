@@ -14,11 +14,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The message and the details of a refusal are for the shop's staff. A shopper gets one sentence that says what she can do, and
-// nothing of other customers: a code that is somebody else's reads like one that does not exist. Only a request that names a
-// language gets it, so the others pay nothing for it.
+// A decline's message and details are for staff. Shoppers get one actionable sentence that reveals
+// nothing about other customers, whose codes appear not to exist. It is computed only if the
+// request names a language.
 
-// sentence is one thing that a shopper is told.
+// sentence identifies a shopper-facing message.
 type sentence uint8
 
 const (
@@ -51,7 +51,7 @@ const (
 	sentenceCount
 )
 
-// sentenceOfKey has the keys of refusals, and of codes that are skipped. Others get sayInvalid.
+// sentenceOfKey maps decline and skip keys to messages. The default is sayInvalid.
 var sentenceOfKey = map[string]sentence{
 	wire.KeyVoucherNotActive: sayNotYet, wire.KeyVoucherExpired: sayExpired, coupon.VoucherNotActiveNow.Key(): sayNotNow,
 	coupon.MissingCustomer.Key(): saySignIn, coupon.ReferrerRedeems.Key(): sayOwnReferral,
@@ -65,13 +65,13 @@ var sentenceOfKey = map[string]sentence{
 	wire.SkipExclusiveCategoryLimit: sayNotTogether, wire.SkipExclusion: sayNotTogether, wire.SkipAfterRefusal: sayOtherFirst,
 }
 
-// sentenceOfReserved has the limits of which checkouts with other codes may have reserved the rest.
+// sentenceOfReserved covers the limit scopes that checkouts with other codes can reserve.
 var sentenceOfReserved = map[string]sentence{
 	wire.ScopePerCampaign: sayOfferReserved, wire.ScopePerBranch: sayOfferReserved, wire.ScopePerIdentifier: sayOfferReserved,
 	wire.ScopePerCustomerPerCampaign: sayOwnCheckout, wire.ScopeSessionsPerCustomer: sayOwnCheckout,
 }
 
-// forShopper is the sentence for a code that was just refused, with what the look has seen.
+// forShopper returns the message for a declined code, using the evaluation's details.
 func (ev *Evaluation) forShopper(p *part, c *shard.Check, e *wire.Error) string {
 	if ev.C.Languages == "" {
 		return ""
@@ -93,7 +93,7 @@ func (ev *Evaluation) forShopper(p *part, c *shard.Check, e *wire.Error) string 
 	return in.says[sentenceOf(e)]
 }
 
-// shopperSentence is the sentence for a refusal of which no more is known than it says itself.
+// shopperSentence returns the message for a decline from the error alone.
 func (e *Offers) shopperSentence(c *core.Call, refusal *wire.Error) string {
 	if c.Languages == "" {
 		return ""
@@ -116,14 +116,15 @@ func sentenceOf(e *wire.Error) sentence {
 	return said
 }
 
-// Skipped is the verdict on a code that was not tried.
+// Skipped returns the result of a code that was not evaluated.
 func (e *Offers) Skipped(c *core.Call, id, key, object string) wire.RedeemableResult {
 	verdict := wire.SkippedFor(id, key).Of(object)
 	verdict.Result.Details.ShopperMessage = e.shopperSentence(c, &wire.Error{Key: key})
 	return verdict
 }
 
-// languageOf is the first of the caller's languages that there are sentences in, whatever its region; else English.
+// languageOf returns the caller's first supported language, falling back across regions and then to
+// English.
 func (e *Offers) languageOf(c *core.Call) *shopperLanguage {
 	for _, tag := range Languages(c) {
 		tag = strings.ToLower(strings.ReplaceAll(tag, "_", "-"))
@@ -135,10 +136,10 @@ func (e *Offers) languageOf(c *core.Call) *shopperLanguage {
 	return e.shopperLanguages[mails.English]
 }
 
-// ShopperSentences are all that there are, in English.
+// ShopperSentences returns all shopper messages in English.
 func ShopperSentences() []string { return slices.Clone(ourShopperLanguages[mails.English].says[:]) }
 
-// withAdded returns our languages and those that the shop has added, by their tags in small letters.
+// withAdded returns the built-in and custom languages by lowercase tag.
 func withAdded(added languages.Set) map[string]*shopperLanguage {
 	all, english := maps.Clone(ourShopperLanguages), ourShopperLanguages[mails.English]
 	for _, l := range added {
@@ -151,7 +152,7 @@ func withAdded(added languages.Set) map[string]*shopperLanguage {
 		for said, text := range english.says {
 			one.says[said] = cmp.Or(l.Shoppers[text], one.says[said])
 		}
-		all[base] = cmp.Or(all[base], one) // pt-BR will do for pt
+		all[base] = cmp.Or(all[base], one) // pt-BR also serves pt
 		all[tag] = one
 	}
 	return all

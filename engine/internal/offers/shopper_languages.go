@@ -2,16 +2,14 @@ package offers
 
 import "github.com/scrip-engine/scrip/mails"
 
-// shopperLanguage has all sentences in one language.
 type shopperLanguage struct {
 	forms mails.Forms
 	says  [sentenceCount]string
 }
 
-// amountPlace is where a sentence has its amount.
 const amountPlace = "{amount}"
 
-// ourShopperLanguages are by their tags. Shops add others by a file: package languages.
+// ourShopperLanguages are keyed by tag. Package languages loads custom ones.
 var ourShopperLanguages = map[string]*shopperLanguage{
 	"en": {forms: mails.FormsOf("en"), says: [sentenceCount]string{
 		sayInvalid:       "This code is not valid.",

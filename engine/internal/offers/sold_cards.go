@@ -14,17 +14,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Which gift cards an order sells is decided when it is written, by the products of then and the rights of who writes it,
-// and stands in its record (shard.SoldCard). The leader makes the cards agree with that list: package due.
+// The gift cards that an order sells are determined when it is written, from the current products
+// and the caller's permissions, and stored in its record (shard.SoldCard). The leader then issues
+// or cancels cards to match.
 //
-//   - A card stays with a line of its product and its price. So a corrected address makes no other card.
-//   - It has ended while the order is not paid, and for good when no line is left for it.
-//   - What was paid before its product became a card sells none, whatever is said of the order later.
+//   - A card stays with a line of its product and price, so correcting an address issues no new
+//     card.
+//   - It is inactive while the order is unpaid, and cancelled permanently once it has no line.
+//   - Units paid before their product became a gift card never issue one.
 
-// timersMax bounds the orders of a project whose cards wait for their hour: half of what the catalog holds.
+// timersMax bounds a project's orders with scheduled card deliveries.
 const timersMax = catalog.DocumentsMax / 2
 
-// selling is the list of cards on its way from one record of an order to the next.
+// selling derives an order's next list of sold cards from the previous one.
 type selling struct {
 	e        *Offers
 	c        *core.Call
@@ -32,16 +34,17 @@ type selling struct {
 	v        catalog.View
 	now      *wire.Order
 	sale     *shard.Sale
-	before   []wire.OrderItem // the lines until now
-	sold     []shard.SoldCard // as the record has them
+	before   []wire.OrderItem // previous lines
+	sold     []shard.SoldCard // as stored
 	was      []shard.SoldCard
 	cards    []shard.SoldCard
-	free     []int64 // by line: the units that no card stands for yet
-	redirect bool    // a card that there is goes elsewhere
-	byCard   bool    // a gift card has paid on the order
+	free     []int64 // per line: units without a card
+	redirect bool    // an existing card's delivery changes
+	byCard   bool    // the order was paid with a gift card
 }
 
-// leaveReturned has the cards that came back end for good: an order that redeems anew forgets its returns.
+// leaveReturned cancels returned cards permanently, since an order change resets the order's
+// returns.
 func (s *selling) leaveReturned(was *ShopOrder) error {
 	now, err := s.e.CardsOf(was)
 	for n := range now {
@@ -57,7 +60,7 @@ func (s *selling) notePayment(red *shard.Record, _ int64, stands bool) error {
 	return nil
 }
 
-// sellCards lists the cards of an order as it is to be. It notes in the change for how much it sells some anew.
+// sellCards returns the order's cards after a write, and sets ch.sells.
 func (e *Offers) sellCards(c *core.Call, p *catalog.Project, ch *OrderChange, was *ShopOrder, before []wire.OrderItem, now *wire.Order, sale *shard.Sale) ([]shard.SoldCard, error) {
 	s := &selling{e: e, c: c, p: p, v: e.core.Catalog.View(), now: now, sale: sale, before: before}
 	var err error
@@ -68,11 +71,11 @@ func (e *Offers) sellCards(c *core.Call, p *catalog.Project, ch *OrderChange, wa
 		return nil, nil
 	}
 	s.sold = slices.Clone(s.was)
-	now.Items = slices.Clone(now.Items) // the request stays as it is
+	now.Items = slices.Clone(now.Items) // do not modify the request
 	for i := range now.Items {
 		s.free = append(s.free, now.Items[i].Quantity.Or(1))
 	}
-	if ch.anew { // of what stays with the order the redemption is asked
+	if ch.anew { // the evaluation checks retained card payments
 		err = s.leaveReturned(was)
 	} else {
 		err = was.EachCode(s.notePayment)
@@ -86,7 +89,7 @@ func (e *Offers) sellCards(c *core.Call, p *catalog.Project, ch *OrderChange, wa
 	if was.Sale != nil && was.Sale.Uses > 0 {
 		s.leaveUnsold()
 	}
-	// What would be refused of the paid order is refused before the customer pays.
+	// Validate unpaid orders too, so that they fail before the customer pays.
 	if sale.Count > 0 || !sale.Over && ch.Req.HasItems() {
 		if err := s.add(); err != nil {
 			return nil, err
@@ -105,8 +108,8 @@ func (e *Offers) sellCards(c *core.Call, p *catalog.Project, ch *OrderChange, wa
 	return s.cards, err
 }
 
-// keep finds the lines of the cards that there are: first of those whose buyer says the same as before, so that of two cards
-// at one price the right one ends.
+// keep matches existing cards to lines. Unchanged delivery options match first, so that the right
+// one of two equal cards is cancelled.
 func (s *selling) keep() error {
 	s.cards = slices.Clone(s.was)
 	for n := range s.cards {
@@ -141,8 +144,8 @@ func (s *selling) keep() error {
 	return nil
 }
 
-// refuseGuess refuses a write after which one of several cards ends, where its lines do not say which. guessed are the cards
-// that have a line with another wish now.
+// refuseGuess rejects a write if it is unclear which card it cancels. guessed are the cards whose
+// delivery options changed.
 func (s *selling) refuseGuess(guessed []int) error {
 	for _, n := range guessed {
 		stays := &s.was[n]
@@ -158,12 +161,12 @@ func (s *selling) refuseGuess(guessed []int) error {
 	return nil
 }
 
-// namesBlank reports a card of plastic whose line says which one it is.
+// namesBlank reports whether a physical card's line identifies it.
 func (s *selling) namesBlank(n int) bool {
 	return len(s.cards[n].Blank) > 0 && s.isSameBlank(&s.cards[n], &s.now.Items[s.cards[n].Line])
 }
 
-// lineOf finds a line with a unit left for a card that another one had; -1 for none.
+// lineOf returns a line with a free unit for a card from the line had, or -1.
 func (s *selling) lineOf(card *shard.SoldCard, had *wire.OrderItem, sameWish bool) int {
 	was, old := toItem(had), wishSaid(had)
 	for i := range s.now.Items {
@@ -179,7 +182,7 @@ func (s *selling) lineOf(card *shard.SoldCard, had *wire.OrderItem, sameWish boo
 	return -1
 }
 
-// productOfLine is the ordinal of the product; 0 where it is not known.
+// productOfLine returns 0 for an unknown product.
 func (e *Offers) productOfLine(v catalog.View, project uint32, line *wire.OrderItem) uint32 {
 	if g := e.goodsOfLine(v, project, line); g.Product != nil {
 		return g.Product.Ordinal
@@ -187,9 +190,9 @@ func (e *Offers) productOfLine(v catalog.View, project uint32, line *wire.OrderI
 	return 0
 }
 
-// isSameBlank reports a line that names the plastic card that was sold, or none where none was.
+// isSameBlank reports whether card and line have the same physical card, or both have none.
 func (s *selling) isSameBlank(card *shard.SoldCard, line *wire.OrderItem) bool {
-	wish, _ := readWish(line) // follow refuses it
+	wish, _ := readWish(line) // validated later
 	if wish.Code == "" || len(card.Blank) == 0 {
 		return wish.Code == "" && len(card.Blank) == 0
 	}
@@ -204,7 +207,8 @@ func (s *selling) lookAt(code string) *shard.CodeView {
 	return &l.View
 }
 
-// follow has a card follow what its line says now. A line that is sent again without a wish keeps the one that it had.
+// follow applies a line's delivery options to its card. A line without any retains the previous
+// ones.
 func (s *selling) follow(card *shard.SoldCard, had *wire.OrderItem, i int) error {
 	line := &s.now.Items[i]
 	switch old, said := wishSaid(had), wishSaid(line); {
@@ -219,7 +223,7 @@ func (s *selling) follow(card *shard.SoldCard, had *wire.OrderItem, i int) error
 	return err
 }
 
-// leaveUnsold sets aside the units that were paid before, and made no card.
+// leaveUnsold excludes units that were paid earlier without issuing a card.
 func (s *selling) leaveUnsold() {
 	for had := range s.before {
 		was := toItem(&s.before[had])
@@ -239,7 +243,7 @@ func (s *selling) leaveUnsold() {
 	}
 }
 
-// add checks the units that are left, and lists a card for each if the order is paid.
+// add validates the remaining units and, if the order is paid, adds a card for each.
 func (s *selling) add() error {
 	kept := len(s.cards)
 	for i, units := range s.free {
@@ -276,7 +280,7 @@ func (s *selling) refuseWish(line int, bad *wishError) error {
 	return s.refuse(line, field, bad.why)
 }
 
-// newCard is what each unit of a line sells.
+// newCard returns the card that each unit of a line sells.
 func (s *selling) newCard(i int, g *goods) (card shard.SoldCard, err error) {
 	it, terms, now := toItem(&s.now.Items[i]), g.of.GiftCard, s.e.core.Clock.UnixMilli()
 	m, ok := s.v.CampaignByRef(s.p.Ordinal, terms.Campaign)
@@ -315,7 +319,7 @@ func (s *selling) newCard(i int, g *goods) (card shard.SoldCard, err error) {
 	return card, err
 }
 
-// deliver reads from a line how and when its card is delivered.
+// deliver sets a card's delivery channel and time from its line.
 func (s *selling) deliver(card *shard.SoldCard, i int) (wire.CardWish, error) {
 	now := s.e.core.Clock.UnixMilli()
 	wish, bad := readWish(&s.now.Items[i])
@@ -337,7 +341,7 @@ func (s *selling) deliver(card *shard.SoldCard, i int) (wire.CardWish, error) {
 	return wish, nil
 }
 
-// takeBlank has a card of plastic get the amount.
+// takeBlank assigns a blank physical card to the sale.
 func (s *selling) takeBlank(card *shard.SoldCard, i int, code string) error {
 	v := s.lookAt(code)
 	card.Blank = []shard.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}
@@ -354,7 +358,7 @@ func (s *selling) takeBlank(card *shard.SoldCard, i int, code string) error {
 	return nil
 }
 
-// NoBlank says why a code is no blank card of a campaign; "" if it is one.
+// NoBlank explains why a code is not a blank card of the campaign, or returns "".
 func (e *Offers) NoBlank(v *shard.CodeView, campaign uint32) string {
 	switch {
 	case !v.Found || e.Gone(v) || v.Campaign != campaign:

@@ -14,27 +14,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who says that an order is paid makes money of nothing if it is not. So it takes the right to change balances, or stays
-// within the project's sum for a day. What a key or a member has sold is written down before the order is: no two requests,
-// on whatever nodes, sell more together. An order that fails after that has counted, which is the safe side.
+// Marking an order as paid creates gift card value, so it requires the balances permission or must
+// fit the project's daily limit. A seller's total is written before the order, so concurrent
+// requests on any node cannot exceed it. An order that then fails still counts, which errs on the
+// safe side.
 
-// cardSales is what one seller has sold on a day.
+// cardSales is one seller's total for a day.
 type cardSales struct {
 	Day string `json:"day"`
 	Sum int64  `json:"sum"`
-	// Last are the newest sales, so that a retry counts once.
+	// Last holds recent sales, so that a retry counts once.
 	Last []uint64 `json:"last"`
 }
 
-// cardSalesKept is more than one seller has on their way at once.
+// cardSalesKept exceeds one seller's concurrent sales.
 const cardSalesKept = 200
 
 func sellsFreely(c *core.Call) bool { return c.Caller.May(staff.Balances, staff.Change) }
 
-// isOfJob reports a call that has all rights, whoever began what it does.
+// isOfJob reports whether c is a job's call, which has all permissions regardless of its creator.
 func isOfJob(c *core.Call) bool { return core.Proof(&c.Caller).By != 0 }
 
-// maySell refuses who sells no cards at all.
+// maySell rejects callers that cannot sell cards at all.
 func maySell(c *core.Call, p *catalog.Project) error {
 	switch {
 	case isOfJob(c):
@@ -52,7 +53,7 @@ func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project
 		return nil
 	}
 	if _, err := e.core.SpotOf(c, e.core.Catalog.View()); err != nil || sellsFreely(c) || core.Proof(&c.Caller).Tries {
-		return err // a closed till sells none
+		return err // a closed register cannot sell
 	}
 	seller, name := strconv.FormatUint(uint64(e.core.Doer(c)), 10), e.nameOfSale(ch, was)
 	day := e.core.Clock.Now().In(e.ZoneOf(p, new(catalog.Campaign))).Format(time.DateOnly)
@@ -85,7 +86,8 @@ func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project
 	return core.Fail(c, wire.KeyUnavailable, "Too many concurrent gift card sales with this key; try again")
 }
 
-// nameOfSale is the same for all attempts to make one next record of an order, of which the shard lets one through.
+// nameOfSale is equal for all attempts to write the same next record, of which the shard accepts
+// one.
 func (e *Offers) nameOfSale(ch *OrderChange, was *ShopOrder) uint64 {
 	le := binary.LittleEndian
 	of := le.AppendUint64(nil, uint64(ch.sells))

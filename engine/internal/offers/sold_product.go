@@ -12,9 +12,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A product that names a campaign of gift cards is such a card. sold_cards.go says which cards an order sells.
+// A product that refers to a gift card campaign sells its cards.
 
-// cardOfProduct checks what a request says of that; nil is no card.
+// cardOfProduct validates a product's gift_card field; nil means none.
 func (e *Offers) cardOfProduct(ctx context.Context, c *core.Call, said *wire.Opt[wire.ProductGiftCard]) (*wire.ProductGiftCard, error) {
 	card, ok := said.Get()
 	if !ok {
@@ -44,7 +44,7 @@ func (e *Offers) cardOfProduct(ctx context.Context, c *core.Call, said *wire.Opt
 		return bad("max_amount", "must be an amount of at least min_amount")
 	}
 	card.Campaign = m.ID
-	// Older nodes would discount such lines, and drop the field with the next change of the product.
+	// Older nodes would discount such lines and drop the field on the next update.
 	if err := e.core.RequireVersion(ctx, c, catalog.OrdersVersion); err != nil {
 		return nil, core.Replication(c, err)
 	}
@@ -54,7 +54,7 @@ func (e *Offers) cardOfProduct(ctx context.Context, c *core.Call, said *wire.Opt
 	return &card, OrNil(c, e.Above.SellsCards(ctx, c.Caller.Project))
 }
 
-// card is a copy of what a product says of its cards; nil for other goods.
+// card returns a copy of the gift card settings, or nil.
 func (g *goodsContent) card() *wire.ProductGiftCard {
 	if g.GiftCard == nil {
 		return nil
@@ -65,7 +65,8 @@ func (g *goodsContent) card() *wire.ProductGiftCard {
 
 func (g *goods) isCard() bool { return g.Product != nil && g.of.GiftCard != nil }
 
-// ProductOfCard finds a product by which a card of a campaign is sold for an amount, or else one by which it is sold at all.
+// ProductOfCard returns a product that sells the campaign's cards, preferring one that allows
+// amount.
 func (e *Offers) ProductOfCard(m *catalog.Campaign, amount int64) (id string, card *wire.ProductGiftCard) {
 	fits := func(card *wire.ProductGiftCard) bool {
 		return card != nil && card.MinAmount <= amount && amount <= card.MaxAmount
@@ -78,25 +79,25 @@ func (e *Offers) ProductOfCard(m *catalog.Campaign, amount int64) (id string, ca
 	return id, card
 }
 
-// CurrencyOfCards is that of the gift cards of a campaign.
+// CurrencyOfCards returns the currency of a campaign's gift cards.
 func CurrencyOfCards(p *catalog.Project, m *catalog.Campaign) string {
 	return cmp.Or(m.Voucher.Currency, p.Currency)
 }
 
-// sellsCards reports an order that has a line of gift cards.
 func (ev *Evaluation) sellsCards() bool {
 	return slices.ContainsFunc(ev.lines, func(k knownLine) bool { return k.isCard() })
 }
 
-// No gift card pays on an order that sells some. A refund gives it its money back at once, whatever was spent of the others.
+// A gift card cannot pay for gift cards, because its refund would be immediate even if the new
+// cards were already spent.
 const noCardForCards = "Gift cards cannot pay for an order that includes gift cards: sell them in a separate order"
 
 func (ev *Evaluation) takesNoCard() bool {
 	return ev.listed() == nil && (ev.sellsCards() || ev.known.sellsCards)
 }
 
-// sparingCards is a discount as it is for the order. One that is computed from all that an order costs would sell money
-// for less than it is worth: where cards are sold, each discount is one of goods.
+// sparingCards restricts a discount to merchandise if the order sells gift cards, so that they are
+// never sold below face value.
 func (ev *Evaluation) sparingCards(d *promo.Discount) *promo.Discount {
 	if d.OfGoods || !ev.sellsCards() {
 		return d

@@ -11,19 +11,19 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The record of an order says which gift cards it sells. One that comes back as goods do ends without a new record. Who is
-// told what to refund for a card has to be told the last word: so it is ended before the answer, and not by the leader alone.
+// A returned gift card is cancelled without a new order record. The response must state the final
+// refundable amount, so the card is cancelled before responding instead of later by the leader.
 
-// ending is the list of cards of an order while those are found that have ended since it was written.
+// ending applies returns to an order's list of sold cards.
 type ending struct {
 	e       *Offers
 	project uint32
 	lines   []wire.OrderItem
 	cards   []shard.SoldCard
-	counted []bool // the cards that stand for a unit that came back
+	counted []bool // cards matched to a returned unit
 }
 
-// beginEnding is nil for an order without cards.
+// beginEnding returns nil for an order without cards.
 func (e *Offers) beginEnding(o *ShopOrder) (*ending, error) {
 	cards, err := o.Sale.Cards()
 	if len(cards) == 0 || err != nil {
@@ -36,7 +36,7 @@ func (e *Offers) beginEnding(o *ShopOrder) (*ending, error) {
 	return &ending{e, o.Sale.Project, lines, cards, make([]bool, len(cards))}, nil
 }
 
-// CardsOf lists the gift cards that an order has sold, as it is now.
+// CardsOf returns an order's sold gift cards with returns applied.
 func (e *Offers) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
 	n, err := e.afterReturns(o)
 	if n == nil {
@@ -45,7 +45,7 @@ func (e *Offers) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
 	return n.cards, nil
 }
 
-// afterReturns is nil for an order without cards.
+// afterReturns returns nil for an order without cards.
 func (e *Offers) afterReturns(o *ShopOrder) (*ending, error) {
 	n, err := e.beginEnding(o)
 	if n == nil {
@@ -61,8 +61,8 @@ func (e *Offers) afterReturns(o *ShopOrder) (*ending, error) {
 	return n, nil
 }
 
-// appendCameBack has the next record of an order say which of its cards came back: the sums of a day have undone them.
-// Who has sold a card has the version that knows the field.
+// appendCameBack lists the returned cards in the next order record, since daily totals have already
+// reversed them. Any version that sells cards supports the field.
 func (e *Offers) appendCameBack(details []byte, was *ShopOrder) ([]byte, error) {
 	n, err := e.afterReturns(was)
 	if n == nil {
@@ -71,13 +71,13 @@ func (e *Offers) appendCameBack(details []byte, was *ShopOrder) ([]byte, error) 
 	var numbers []byte
 	for k := range n.cards {
 		if n.counted[k] {
-			numbers = append(numbers, byte(k)) // coupon.SoldCardsMax fits
+			numbers = append(numbers, byte(k)) // coupon.SoldCardsMax fits in a byte
 		}
 	}
 	return shard.AppendDetail(details, shard.TagCameBack, numbers), nil
 }
 
-// cardsBack are the gift cards that end if units come back now.
+// cardsBack totals the gift cards that returning units would cancel.
 func (r *GoodsReturn) cardsBack(units []int64) (back shard.CardsBack, err error) {
 	if r.order == nil {
 		return back, nil
@@ -100,15 +100,15 @@ func (r *GoodsReturn) cardsBack(units []int64) (back shard.CardsBack, err error)
 	return back, nil
 }
 
-// endReturned ends a card for each unit that came back, and says which. Where the shop has written the order down without
-// the unit, its card has ended already.
+// endReturned cancels a card per returned unit and returns their indexes. If the shop has already
+// removed the unit from the order, its cancelled card is matched.
 func (n *ending) endReturned(back *returnedUnits) (ended []int) {
 	isOfKind, wish := n.kindOf(back), wishSaid(&back.sold.items[back.line])
 	hasWish := func(card *shard.SoldCard) bool {
 		return wish != nil && card.Line != shard.NoLine && bytes.Equal(wishSaid(&n.lines[card.Line]), wish)
 	}
 	byWish := slices.ContainsFunc(n.cards, func(card shard.SoldCard) bool { return isOfKind(&card) && hasWish(&card) })
-	var left int64 // the units like this one that the order had when it was redeemed on, and has no more
+	var left int64 // matching units removed since the redemption
 	for i := range back.sold.Order.Items {
 		if it := &back.sold.Order.Items[i]; it.IsSame(back.of) && it.IsAtPriceOf(back.of) && (!byWish || bytes.Equal(wishSaid(&back.sold.items[i]), wish)) {
 			left += it.Quantity
@@ -134,7 +134,7 @@ func (n *ending) endReturned(back *returnedUnits) (ended []int) {
 	return ended
 }
 
-// kindOf finds the cards of the product and the price of units that came back.
+// kindOf matches cards by the product and price of returned units.
 func (n *ending) kindOf(back *returnedUnits) func(card *shard.SoldCard) bool {
 	product := n.e.productOfLine(n.e.core.Catalog.View(), n.project, &wire.OrderItem{ProductID: back.of.ProductID, SKUID: back.of.SKUID, SourceID: back.of.SourceID})
 	return func(card *shard.SoldCard) bool {
@@ -149,8 +149,8 @@ func (n *ending) kindOf(back *returnedUnits) func(card *shard.SoldCard) bool {
 	}
 }
 
-// knowsCards refuses a return that would refund a gift card and not end it, since the order had no such line when it was
-// redeemed on. units come back.
+// knowsCards rejects a return that would refund a gift card without cancelling it, because the card
+// was not on the order at redemption.
 func (r *GoodsReturn) knowsCards(units []int64) error {
 	if r.order == nil {
 		return nil
@@ -173,7 +173,7 @@ func (r *GoodsReturn) knowsCards(units []int64) error {
 	return nil
 }
 
-// tellSpent says in the answer to a return how much was spent of the gift cards that come back by it.
+// tellSpent cancels the returned gift cards and reports how much of them was spent.
 func (r *GoodsReturn) tellSpent(ctx context.Context, out *wire.Return) error {
 	v := r.E.core.Catalog.View()
 	var now []returnedUnits
@@ -214,7 +214,7 @@ func (r *GoodsReturn) tellSpent(ctx context.Context, out *wire.Return) error {
 	return OrNil(r.C, err)
 }
 
-// readSpent finds out how much was spent of the gift cards that a change takes out of its order.
+// readSpent reads how much was spent from the gift cards that a change removes.
 func (x *replacement) readSpent(e *Offers, c *core.Call) error {
 	was, err := e.CardsOf(x.order)
 	if len(was) == 0 || err != nil {
@@ -233,7 +233,7 @@ func (x *replacement) readSpent(e *Offers, c *core.Call) error {
 	return OrNil(c, err)
 }
 
-// endCards ends them when the change is made. Their holders may have spent more since readSpent.
+// endCards cancels those cards after the commit. More may have been spent since readSpent.
 func (x *replacement) endCards(ctx context.Context, e *Offers, c *core.Call, out *wire.RedeemResponse) error {
 	if len(x.ends) == 0 {
 		return nil
@@ -245,7 +245,8 @@ func (x *replacement) endCards(ctx context.Context, e *Offers, c *core.Call, out
 	return cardsUnknown(c, err)
 }
 
-// endCards ends the cards for which an order does not pay any more, and returns what was spent of some.
+// endCards cancels the cards that an order no longer pays for, and returns the amount spent from
+// which.
 func (e *Offers) endCards(ctx context.Context, o *ShopOrder, which []int) (spent int64, err error) {
 	if err := e.Above.EndCards(ctx, o); err != nil {
 		return 0, err
@@ -257,7 +258,7 @@ func (e *Offers) endCards(ctx context.Context, o *ShopOrder, which []int) (spent
 	return e.Above.SpentOfCards(o, cards, which)
 }
 
-// endWritten ends the cards that an order has lost since it was as before, and says what cannot be taken back.
+// endWritten cancels the cards that a write removed, and warns about amounts already spent.
 func (e *Offers) endWritten(ctx context.Context, c *core.Call, before, o *ShopOrder) (notice string, err error) {
 	cards, err := o.Sale.Cards()
 	if !slices.ContainsFunc(cards, func(card shard.SoldCard) bool { return card.Ended }) || core.Proof(&c.Caller).Tries {

@@ -17,17 +17,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a buyer says of the gift cards of a line is in its metadata: who gets them, when, and with which words.
+// A line's metadata holds the delivery options of its gift cards: recipient, time and message.
 
 const (
-	// wishNameCharsMax and wishMessageCharsMax fit on a card that is printed.
+	// wishNameCharsMax and wishMessageCharsMax fit on a printed card.
 	wishNameCharsMax    = 100
 	wishMessageCharsMax = 500
-	// wishAheadDays lets a card wait for the next birthday.
+	// wishAheadDays allows scheduling for the next birthday.
 	wishAheadDays = 370
 )
 
-// wishSaid is the wish of a line as it stands there; nil for none.
+// wishSaid returns a line's raw delivery options, or nil.
 func wishSaid(it *wire.OrderItem) []byte {
 	if said, ok := it.Metadata.Field(wire.CardWishField); ok && string(said) != "null" {
 		return said
@@ -35,20 +35,20 @@ func wishSaid(it *wire.OrderItem) []byte {
 	return nil
 }
 
-// WishOf is what the buyer has said of a card that a sale lists. Nothing is left of it when she was erased.
+// WishOf returns a sold card's delivery options. They are empty if the buyer was erased.
 func WishOf(sale *shard.Record, card *shard.SoldCard) (wish wire.CardWish, err error) {
 	items, err := storedItems(sale)
 	if err != nil || card.Line < 0 || int(card.Line) >= len(items) {
 		return wish, err
 	}
-	wish, _ = readWish(&items[card.Line]) // it was checked when the order was written
+	wish, _ = readWish(&items[card.Line]) // validated when the order was written
 	return wish, nil
 }
 
-// wishError says which field of a wish is wrong; "" is all of it.
+// wishError names an invalid field; "" means the whole object.
 type wishError struct{ field, why string }
 
-// readWish refuses fields that it does not know: a card with a misspelt deliver_at would come too early.
+// readWish rejects unknown fields, since a misspelled deliver_at would deliver the card early.
 func readWish(it *wire.OrderItem) (wish wire.CardWish, bad *wishError) {
 	said := wishSaid(it)
 	if said == nil {
@@ -68,7 +68,7 @@ func readWish(it *wire.OrderItem) (wish wire.CardWish, bad *wishError) {
 	return wish, nil
 }
 
-// checkWish refuses what could not be delivered, and fills in the channel.
+// checkWish validates delivery options and defaults the channel.
 func (e *Offers) checkWish(wish *wire.CardWish) *wishError {
 	for _, text := range [...]struct {
 		field, value string
@@ -100,16 +100,16 @@ func (e *Offers) checkWish(wish *wire.CardWish) *wishError {
 	return nil
 }
 
-// SendsMail reports whether mails reach anybody.
+// SendsMail reports whether email delivery is configured.
 func (e *Offers) SendsMail() bool { return e.node.SendsMail != nil && e.node.SendsMail() }
 
-// IsAddress reports one e-mail address that a mail can go to.
+// IsAddress reports whether text is a single bare email address.
 func IsAddress(text string) bool {
 	a, err := mail.ParseAddress(text)
 	return err == nil && a.Address == text && len(text) <= catalog.RefBytesMax
 }
 
-// deliveryTime reads deliver_at; 0 is at once.
+// deliveryTime parses deliver_at; 0 means immediately.
 func deliveryTime(said string, zone *time.Location, now int64) (int64, *wishError) {
 	if said == "" {
 		return 0, nil

@@ -9,17 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A promotion stack stands for its tiers, which take its place in the request. It may change
-// between an attempt and its retry. So the key of a request with a stack belongs to the name of
-// the stack, whatever is in it.
+// A promotion stack expands to its tiers. These may change before a retry, so the idempotency key
+// is anchored to the stack's ID.
 
-// stackBody is the content of a promotion stack.
 type stackBody struct {
 	Name  string   `json:"name"`
-	Tiers []string `json:"tiers"` // ids, at least stackTiersMin of them
+	Tiers []string `json:"tiers"` // at least stackTiersMin IDs
 }
 
-// spread finds what is to be redeemed: what the request names, of stacks their tiers.
+// spread lists the requested redeemables, with stacks expanded.
 func (ld *loader) spread() error {
 	ld.wanted, ld.stacked = ld.req.Redeemables, coupon.Hash{}
 	for i := range ld.wanted {
@@ -58,19 +56,18 @@ func (ld *loader) spreadStacks() error {
 	return nil
 }
 
-// stackAnchor is what the key of a request with a stack belongs to.
 func (ld *loader) stackAnchor() anchor {
 	a := ld.E.anchorIn(ld.group, ld.stacked, ld.id.Key)
 	a.part = &ld.Codes[0]
 	return a
 }
 
-// several reports a request whose answer has a redemption that stands for all of them.
+// several reports whether the response has a parent redemption.
 func (in *input) several() bool {
 	return len(in.Codes) > 1 || !in.stacked.IsZero() || in.replaces != nil
 }
 
-// place names what of the request a code comes from.
+// place returns the request field of the i-th code.
 func (in *input) place(i int) string {
 	if !in.stacked.IsZero() {
 		return "redeemables"

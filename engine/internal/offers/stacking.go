@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// StackingRules are those of a project, with the defaults in place of what it did not
-// say. No limit is above the one that it is a part of.
+// StackingRules returns a project's rules with defaults applied. Each limit is capped by its
+// enclosing one.
 func StackingRules(p *catalog.Project) wire.StackingRules {
 	s, out, defaults := &p.Stacking, wire.DefaultStackingRules(), DefaultsOf(p)
 	within := func(said, byDefault, whole int64) int64 {
@@ -38,13 +38,12 @@ func StackingRules(p *catalog.Project) wire.StackingRules {
 	return out
 }
 
-// PatchStacking checks a change of the rules and brings it into the catalog's form.
-// null for all of them makes each what it is by default.
+// PatchStacking validates an update and converts it to a catalog patch. null resets all rules.
 func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, said wire.Opt[wire.StackingRulesUpdate]) (catalog.StackingPatch, error) {
 	w := said.Value
 	if said.Null {
 		w = noStackingRules()
-		if p.Stacking.NoEffect == "" { // as the release that made the project knew it, until somebody speaks of it
+		if p.Stacking.NoEffect == "" { // older projects keep their default until it is set
 			w.NoEffectRule = wire.Opt[string]{}
 		}
 	}
@@ -53,7 +52,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, said wire.O
 	}
 	switch requested := w.GiftCards.Value == wire.CardsRequested || w.GiftCards.Null && EvaluationOf(p) == wire.EvaluationOfAll; {
 	case requested && p.Stacking.GiftCards == "":
-		w.GiftCards = wire.Opt[string]{} // older nodes do not know the rule
+		w.GiftCards = wire.Opt[string]{} // older nodes do not support this rule
 	case requested:
 		w.GiftCards = wire.Cleared[string]()
 	case w.GiftCards.Null:
@@ -89,7 +88,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, said wire.O
 	}, nil
 }
 
-// checkCategories refuses lists that say a thing twice, or its opposite.
+// checkCategories rejects duplicate and contradictory categories.
 func checkCategories(c *core.Call, p *catalog.Project, w *wire.StackingRulesUpdate) error {
 	exclusive, joint := p.Stacking.ExclusiveCategories, p.Stacking.JointCategories
 	if w.ExclusiveCategories.Set {
@@ -121,8 +120,7 @@ func noStackingRules() wire.StackingRulesUpdate {
 	}
 }
 
-// IsPartial reports the mode PARTIAL: what is refused is left out, and the others are
-// applied.
+// IsPartial reports whether declined codes are omitted instead of failing the request.
 func IsPartial(req *wire.RedeemRequest, rules *wire.StackingRules) bool {
 	return cmp.Or(req.Options.ApplicationMode, rules.ApplicationMode) == wire.ModePartial
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The project's stacking rules: in which order codes are applied, and which of them go
-// together. What they leave out is skipped, not refused: alone it might be applied.
+// Stacking rules determine the order and allowed combinations of codes. An excluded code is skipped
+// instead of declined, since it might apply alone.
 
 // readRules loads the project's stacking rules.
 func (ld *loader) readRules() {
@@ -19,7 +19,7 @@ func (ld *loader) readRules() {
 	ld.partial = ld.req.Sold || IsPartial(ld.req, ld.rules)
 }
 
-// sort puts the codes into the order in which they are applied.
+// sort arranges the codes in order of application.
 func (ev *Evaluation) sort() {
 	rules := ev.rules
 	ev.sorted = ev.sorted[:0]
@@ -40,7 +40,7 @@ func (ev *Evaluation) sort() {
 	}
 }
 
-// paysOnOrder is 0 for what takes off, 1 for points that pay what is left of the goods, and 2 for a gift card.
+// paysOnOrder returns 0 for a discount, 1 for a payment with points and 2 for a gift card.
 func (p *redeemable) paysOnOrder() int {
 	if v := &p.Look.View; v.Found && v.IsGift && !v.InPoints() {
 		return 2
@@ -51,8 +51,8 @@ func (p *redeemable) paysOnOrder() int {
 	return 0
 }
 
-// inRequest puts what there is of each part into the order of answers: cards may pay last, and stand where the request
-// has them.
+// inRequest reorders per-part values for the response, where cards keep their position even if they
+// paid last.
 func inRequest[T any](of []T, parts []*part) []T {
 	if slices.IsSortedFunc(parts, comparePlaces) {
 		return of
@@ -66,7 +66,7 @@ func inRequest[T any](of []T, parts []*part) []T {
 
 func comparePlaces(a, b *part) int { return cmp.Compare(a.place, b.place) }
 
-// checkCount refuses more codes than the project takes, and one that is named twice.
+// checkCount rejects too many codes and duplicates.
 func (in *input) checkCount() error {
 	if most := in.rules.RedeemablesLimit; int64(len(in.Codes)) > most {
 		return core.Field(in.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", most))
@@ -85,11 +85,11 @@ func (in *input) checkCount() error {
 	return nil
 }
 
-// stackingFilter counts what is applied, in one pass over the codes.
+// stackingFilter enforces the stacking limits during one pass.
 type stackingFilter struct {
-	*wire.StackingRules       // nil: nothing is filtered
-	excludes            bool  // one of an exclusive category is there
-	alone               *part // the first one of an exclusive campaign
+	*wire.StackingRules       // nil disables the filter
+	excludes            bool  // a code has an exclusive category
+	alone               *part // the first code of an exclusive campaign
 	applied             int64
 	exclusive           int64
 	byCategory          map[string]int64
@@ -138,7 +138,7 @@ func (f *stackingFilter) conflictsWithOrder(code stackedCode) bool {
 	return slices.ContainsFunc(f.onOrder, func(other stackedCode) bool { return excludes(code, other) || excludes(other, code) })
 }
 
-// skip returns why the code is not to be tried, or counts it.
+// skip returns the reason to skip a code, or else counts it.
 func (f *stackingFilter) skip(p *part) string {
 	if f.StackingRules == nil {
 		return ""

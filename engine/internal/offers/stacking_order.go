@@ -36,7 +36,7 @@ func (p *redeemable) stackedCode() stackedCode {
 	return stackedCode{p.category(), discount, discount && p.campaign != nil && p.campaign.Exclusive}
 }
 
-// readOrderStack fills r.paid.stack. It follows readPaid, and reuses the order if that has read it.
+// readOrderStack fills ld.paid.stack. It follows readPaid and reuses the order that it read.
 func (ld *loader) readOrderStack(ctx context.Context) error {
 	if ld.assume.AnyOrder || ld.group == nil || ld.req.Order == nil {
 		return nil

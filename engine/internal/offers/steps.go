@@ -9,24 +9,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// orderSteps is an order with what each code did to it: as it was evaluated, or as the records
-// have it.
+// orderSteps is an order with each code's step, from an evaluation or from records.
 type orderSteps struct {
 	has    bool // there is an order
 	Order  promo.Order
 	items  []wire.OrderItem
 	Steps  []promo.Step
-	before int64 // taken off by earlier requests
+	before int64 // deducted by earlier requests
 	pays   payments
 	buffer *renderBuffer
-	head   wire.OrderCalculated // what does not depend on the codes
+	head   wire.OrderCalculated // fields that do not depend on the codes
 }
 
-// payments has a bit for each step that is a payment, by a gift card or by points, and no discount. An order has at most
+// payments has a bit for each step paid by gift card or points. There are at most
 // coupon.RedeemablesMax steps.
 type payments uint64
 
-// paymentsOf are those among redemptions.
 func paymentsOf(redemptions []shard.Record) (pays payments) {
 	for i := range redemptions {
 		if redemptions[i].Flags&shard.RecordIsGift != 0 {
@@ -36,7 +34,7 @@ func paymentsOf(redemptions []shard.Record) (pays payments) {
 	return pays
 }
 
-// showPayments says what of the steps from first to end was paid, of the order and of each line.
+// showPayments sets the order's and each line's payments for the steps [first, end).
 func (s *orderSteps) showPayments(out *wire.OrderCalculated, first, end int) {
 	if s.pays == 0 {
 		return
@@ -52,7 +50,7 @@ func (s *orderSteps) showPayments(out *wire.OrderCalculated, first, end int) {
 	out.AppliedPaymentAmount = shownPayment(sum((*promo.Step).Taken))
 	for line := range out.Items {
 		out.Items[line].AppliedPaymentAmount = shownPayment(sum(func(step *promo.Step) int64 {
-			if line >= len(step.Lines) { // a later code has added it
+			if line >= len(step.Lines) { // added by a later code
 				return 0
 			}
 			return step.Lines[line]
@@ -60,13 +58,12 @@ func (s *orderSteps) showPayments(out *wire.OrderCalculated, first, end int) {
 	}
 }
 
-// shownPayment is an amount that was paid, as answers have it: not at all if it is nothing.
+// shownPayment omits a zero amount.
 func shownPayment(amount int64) wire.Opt[int64] {
 	return wire.Opt[int64]{Value: amount, Set: amount != 0}
 }
 
-// after renders the order as it was after n codes. What was applied is what the last of
-// them did.
+// after renders the order after n codes. The applied amounts are those of the last one.
 func (s *orderSteps) after(n int) (*wire.OrderCalculated, error) {
 	out, err := s.show(n)
 	if out == nil || n == 0 {
@@ -84,7 +81,7 @@ func (s *orderSteps) after(n int) (*wire.OrderCalculated, error) {
 		if i < len(last.Lines) {
 			off = last.Lines[i]
 		}
-		if last.Items != 0 { // else it is the line's share of what the order got off, see fillItem
+		if last.Items != 0 { // otherwise it is a share of the order discount; see fillItem
 			own = off
 		}
 		out.Items[i].AppliedDiscountAmount, out.Items[i].TotalAppliedDiscountAmount = wire.Some(own), wire.Some(off)
@@ -93,7 +90,7 @@ func (s *orderSteps) after(n int) (*wire.OrderCalculated, error) {
 	return out, nil
 }
 
-// Whole renders the order after all codes. What was applied is what all of them did.
+// Whole renders the order after all codes, with their combined applied amounts.
 func (s *orderSteps) Whole() (*wire.OrderCalculated, error) { return s.show(len(s.Steps)) }
 
 func (s *orderSteps) show(n int) (*wire.OrderCalculated, error) {
@@ -117,7 +114,7 @@ func (s *orderSteps) show(n int) (*wire.OrderCalculated, error) {
 	return out, nil
 }
 
-// readSteps reads an order from its own record and those of its codes.
+// readSteps decodes an order from its parent and child records.
 func readSteps(b *renderBuffer, parent *shard.Record, children []shard.Record) (s orderSteps, err error) {
 	s.buffer = b
 	s.Steps = make([]promo.Step, 0, len(children))

@@ -8,17 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// What goes on after its request was let in, a stream of events or a download, ends with
-// the secret that opened it: when the key is revoked or expires, and when a rotation
-// ends that secret.
+// Event streams and downloads end when the secret that opened them is revoked, expires or is
+// rotated out.
 
-// StillOpen is StillAllowed for what may have begun long ago, by the node's own time.
+// StillOpen is StillAllowed for a long-running call, by the node's clock.
 func (e *Offers) StillOpen(c *core.Call) error {
 	v := e.core.Catalog.View()
 	return core.AllowedAt(c, v, e.core.DayOf(v))
 }
 
-// WhileOpen passes on what is written for as long as its caller may have it.
+// WhileOpen returns a writer that fails once the caller loses access.
 func (e *Offers) WhileOpen(c *core.Call, w io.Writer) io.Writer { return &guardedWriter{e, c, w} }
 
 type guardedWriter struct {
@@ -34,11 +33,11 @@ func (g *guardedWriter) Write(b []byte) (int, error) {
 	return g.to.Write(b)
 }
 
-// expiryFar is what a time.Duration holds with room to spare: 100 years.
+// expiryFar prevents time.Duration overflow.
 const expiryFar = 100 * 365 * 24 * time.Hour
 
-// UntilExpired ends a context when the caller's key expires: a stream that waits for
-// something to happen would not notice.
+// UntilExpired cancels the context when the caller's key expires, which an idle stream would not
+// notice.
 func (e *Offers) UntilExpired(ctx context.Context, c *core.Call) (context.Context, context.CancelFunc) {
 	v := e.core.Catalog.View()
 	if k := v.Key(c.Caller.Key); k != nil && k.Expires != 0 {

@@ -12,16 +12,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// zones are the time zones by their IANA names. Looking one up reads a file, and every
-// use that counts within a day asks for one; there are some six hundred.
+// zones caches time zones by IANA name, since loading one reads a file. There are about 600.
 type zones struct{ known sync.Map } // name to *time.Location
 
 var errNoZone = errors.New("is not an IANA time zone such as Europe/Berlin")
 
-// Find returns a zone; the empty name is UTC. What begins with a small letter is no
-// zone, although a machine may keep such files beside its zones; and "Local" would be
-// another one on every machine. Nor is Europe//Berlin, which only a machine that has zones
-// in files would find, under as many names as there are strokes.
+// Find returns a zone; "" is UTC. It rejects machine-dependent names: "Local", lowercase files in
+// the zone directory, and unclean paths such as Europe//Berlin, which would also grow the cache
+// without bound.
 func (z *zones) Find(name string) (*time.Location, error) {
 	if zone, ok := z.known.Load(name); ok {
 		return zone.(*time.Location), nil
@@ -37,13 +35,13 @@ func (z *zones) Find(name string) (*time.Location, error) {
 	return zone, nil
 }
 
-// IsZone returns why a name is that of no zone.
+// IsZone returns an error if name is not a time zone.
 func IsZone(name string) error {
 	_, err := new(zones).Find(name)
 	return err
 }
 
-// CheckZone refuses a name that no zone has.
+// CheckZone rejects an unknown time zone.
 func (e *Offers) CheckZone(c *core.Call, key, field, name string) error {
 	if _, err := e.Zones.Find(name); err != nil {
 		return core.Field(c, key, field, err.Error())
@@ -51,8 +49,8 @@ func (e *Offers) CheckZone(c *core.Call, key, field, name string) error {
 	return nil
 }
 
-// ZoneOf is the zone by whose clocks a campaign counts. A name that this machine does
-// not know, since another one proposed it, is UTC.
+// ZoneOf returns the campaign's time zone, or else the project's. A zone unknown to this node falls
+// back to UTC.
 func (e *Offers) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
 	zone, err := e.Zones.Find(cmp.Or(c.TimeZone, p.TimeZone))
 	if err != nil {
@@ -66,7 +64,7 @@ func (e *Offers) projectZone(c core.Call) *time.Location {
 	return e.ZoneOf(ProjectOf(&c, e.core.Catalog.View()), new(catalog.Campaign))
 }
 
-// ZoneShown is the name of a project's zone as answers give it.
+// ZoneShown returns a zone's name in responses.
 func ZoneShown(name string) string {
 	if name == "" {
 		return time.UTC.String()

@@ -13,11 +13,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Timeline lists everything that happened to a code.
+// Timeline lists a code's events.
 func (e *Offers) Timeline(ctx context.Context, c core.Call, code string, p Page) (*wire.List[wire.Event], error) {
 	out, _, err := listOfCode(ctx, e, &c, code, views.Timeline, p, ShapeOf[wire.Event]("event", wire.ListData), func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
 		kind, ok := eventType(rec)
-		if rec.Kind == shard.KindRedeem && rec.GoesOnFrom() != (coupon.ID{}) { // others are told once for the order, but the code gives another amount now
+		// normally an order-level event, but the code's amount changed
+		if rec.Kind == shard.KindRedeem && rec.GoesOnFrom() != (coupon.ID{}) {
 			kind, ok = wire.EventOrderUpdated, true
 		}
 		if !ok {
@@ -37,7 +38,8 @@ func (e *Offers) Timeline(ctx context.Context, c core.Call, code string, p Page)
 	return out, err
 }
 
-// whyOf says why a card was made, a balance changed or a redemption rolled back, to who may read that in the ledger or among the redemptions.
+// whyOf returns the reason for a card's creation, a balance change or a rollback, if the caller may
+// read it.
 func (e *Offers) whyOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.EventWhy, error) {
 	area, has := map[shard.Kind]staff.Area{shard.KindCreate: staff.Balances, shard.KindBalance: staff.Balances, shard.KindRollback: staff.Redemptions}[rec.Kind]
 	if !has || core.AsShopper(c) != nil || !c.Caller.May(area, staff.Read) {
@@ -70,7 +72,7 @@ func (e *Offers) whyOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wi
 	return &why, nil
 }
 
-// inheritReason gives the rollback of a code the reason of the return that it is a part of, where a member of the team reads it.
+// inheritReason shows team members the parent's reason on a child rollback.
 func inheritReason(c *core.Call, g *core.ShardGroup, rec *shard.Record, reason *wire.Nullable) error {
 	if c.Caller.Staff == 0 || *reason != "" {
 		return nil
@@ -84,8 +86,8 @@ func inheritReason(c *core.Call, g *core.ShardGroup, rec *shard.Record, reason *
 	return nil
 }
 
-// reversalOf reads the return of goods, or the rollback of an order, that a code's rollback is a part of.
-// Only that record has the reason, and one command writes it just before those of its codes.
+// reversalOf finds the parent of a child rollback. Only the parent stores the reason, and the same
+// command writes it just before its children.
 func reversalOf(g *core.ShardGroup, rec, whole *shard.Record) (bool, error) {
 	if rec.Kind != shard.KindRollback || rec.Flags&shard.RecordChild == 0 {
 		return false, nil

@@ -10,11 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Transactions lists the ledger of a gift card or a loyalty card. The amounts of all its entries sum up
-// to what the card holds.
+// Transactions lists a gift or loyalty card's ledger. The entries add up to its balance.
 func (e *Offers) Transactions(ctx context.Context, c core.Call, code string, p Page) (*wire.List[wire.Transaction], error) {
 	out, _, err := listOfCode(ctx, e, &c, code, views.Transactions, p, TransactionShape(), func(g *core.ShardGroup, rec *shard.Record) (*wire.Transaction, error) {
-		if rec.Kind == shard.KindImport { // of the card together with others
+		if rec.Kind == shard.KindImport { // one record for many cards
 			var card shard.Look
 			r := e.Resolve(ProjectOf(&c, e.core.Catalog.View()), code, nil)
 			r.Look(&card)
@@ -26,7 +25,7 @@ func (e *Offers) Transactions(ctx context.Context, c core.Call, code string, p P
 		switch {
 		case t == nil:
 			return nil, err
-		case core.AsShopper(&c) != nil: // who of the team did it is not her business
+		case core.AsShopper(&c) != nil: // shoppers do not see the actor
 			return t, e.tellHolder(&c, g, rec, &t.Details)
 		}
 		return t, e.tellShop(&c, g, rec, t)
@@ -38,7 +37,7 @@ func (e *Offers) Transactions(ctx context.Context, c core.Call, code string, p P
 	return out, nil
 }
 
-// tellShop has an entry say what the timeline of the card says of it: who, for which sale, and why.
+// tellShop adds the actor, sale and reason to an entry.
 func (e *Offers) tellShop(c *core.Call, g *core.ShardGroup, rec *shard.Record, t *wire.Transaction) error {
 	t.By = e.whoBooked(c, rec)
 	if err := e.nameSale(c, g, rec, &t.Details); err != nil {
@@ -47,7 +46,7 @@ func (e *Offers) tellShop(c *core.Call, g *core.ShardGroup, rec *shard.Record, t
 	return inheritReason(c, g, rec, &t.Reason)
 }
 
-// whoBooked is Transaction.By.
+// whoBooked returns Transaction.By.
 func (e *Offers) whoBooked(c *core.Call, rec *shard.Record) *wire.Actor {
 	if !isBookedByHand(rec) && c.Caller.Staff == 0 {
 		return nil
@@ -55,7 +54,8 @@ func (e *Offers) whoBooked(c *core.Call, rec *shard.Record) *wire.Actor {
 	return e.whoRecorded(c, e.core.Catalog.View(), rec)
 }
 
-// tellHolder says what a card has paid for, and where. What is given back is told by what it was taken for.
+// tellHolder adds the store, order and reward that a card paid for. A refund shows the original
+// purchase.
 func (e *Offers) tellHolder(c *core.Call, g *core.ShardGroup, rec *shard.Record, out *wire.TransactionDetails) error {
 	if out.Redemption == nil {
 		return nil
@@ -73,7 +73,7 @@ func (e *Offers) tellHolder(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 		}
 	}
 	sale := paid
-	if paid.Flags&shard.RecordChild != 0 { // one of several codes: their order has a record of its own
+	if paid.Flags&shard.RecordChild != 0 { // the parent has the order
 		sale = new(shard.Record)
 		if _, err := Event(g, paid.Ref, sale); err != nil {
 			return HistoryError(c, err)
@@ -88,7 +88,7 @@ func (e *Offers) tellHolder(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 	return nil
 }
 
-// showTransaction is TransactionOf for a list; nil is left out.
+// showTransaction adapts TransactionOf for lists.
 func (e *Offers) showTransaction(g *core.ShardGroup, rec *shard.Record) (*wire.Transaction, error) {
 	if t, ok := e.TransactionOf(g, rec); ok {
 		return &t, nil
@@ -96,14 +96,12 @@ func (e *Offers) showTransaction(g *core.ShardGroup, rec *shard.Record) (*wire.T
 	return nil, nil
 }
 
-// importedEntry sets the ids of the first entries of imported cards apart from those of
-// records, of which a slot never has so many: the record of the import is one for all
-// its cards, and the card is what tells their entries apart.
+// importedEntry marks the ID of an imported card's first entry, which derives from the card's ID
+// because one record covers many cards. No slot has this many records.
 const importedEntry = 1 << 31
 
-// IssuedBy renders the first entry of an imported card. The record says what all cards
-// of its chunk hold together; what this one did stood before its next entry, or is
-// what it holds still.
+// IssuedBy renders an imported card's first entry. The record has only the chunk's total, so the
+// amount comes from the next entry or the current balance.
 func (e *Offers) IssuedBy(c *core.Call, rec *shard.Record, card *shard.CodeView) (wire.Transaction, error) {
 	g := e.core.ShardOf(card.Slot)
 	next, err := e.Views.List(views.ListQuery{Kind: views.Transactions, Project: card.Project,
@@ -126,8 +124,7 @@ func (e *Offers) IssuedBy(c *core.Call, rec *shard.Record, card *shard.CodeView)
 	return t, nil
 }
 
-// CampaignTransactions lists the ledgers of all cards of a campaign as one. Vouchers that are no cards
-// have none.
+// CampaignTransactions lists the combined ledger of a campaign's cards.
 func (e *Offers) CampaignTransactions(ctx context.Context, c core.Call, campaign string, p Page) (*wire.List[wire.Transaction], error) {
 	found, err := e.FindCampaign(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {

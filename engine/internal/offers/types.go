@@ -8,22 +8,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Page asks for a part of a list.
+// Page selects part of a list.
 type Page struct {
 	Limit  int    // 1–100; 0 is coupon.ListLimitDefault
 	Number int    // from 1; 0 when Cursor is used
-	Cursor string // opaque; from NextCursor of the page before
-	// StartingAfter is the SDK's way through customers: created_at, exclusive.
+	Cursor string // NextCursor of the previous page
+	// StartingAfter pages through customers by created_at, exclusive, as the SDKs do.
 	StartingAfter wire.Time
 	// Order is the field to sort by, with a leading "-" for descending; empty for
 	// the list's default (newest first).
 	Order string
-	// Filters are conditions on the fields of the objects, in JSON as promo.ReadFilter reads
-	// them: an object, or a list of objects that must all be met.
+	// Filters holds JSON conditions for promo.ReadFilter: an object, or an array of objects that
+	// must all match.
 	Filters string
 }
 
-// AddFilter adds an object of conditions that must be met, too.
+// AddFilter adds a JSON object of conditions.
 func (p *Page) AddFilter(object string) {
 	switch {
 	case p.Filters == "":
@@ -35,17 +35,17 @@ func (p *Page) AddFilter(object string) {
 	}
 }
 
-// Match is the page with one more filter: a field must have the value, unless that is "".
+// Match returns p with an equality filter, unless value is empty.
 func (p Page) Match(field, value string) Page {
 	if value != "" {
-		text, _ := json.Marshal(map[string]any{field: map[string]any{"conditions": map[string]any{"$is": []string{value}}}}) // texts have no error
+		// cannot fail
+		text, _ := json.Marshal(map[string]any{field: map[string]any{"conditions": map[string]any{"$is": []string{value}}}})
 		p.AddFilter(string(text))
 	}
 	return p
 }
 
-// Between is the page with only what was created from an instant on, and before another; 0 is no
-// bound.
+// Between returns p restricted to creation times in [from, until); 0 is unbounded.
 func (p Page) Between(from, until wire.Time) Page {
 	if from != 0 {
 		p.AddFilter(`{"created_at":{"conditions":{"$after":["` + coupon.FormatInstant(int64(from)-1) + `"]}}}`)
@@ -56,7 +56,7 @@ func (p Page) Between(from, until wire.Time) Page {
 	return p
 }
 
-// SizeOf is how many entries the page is to have.
+// SizeOf returns the page size.
 func SizeOf(p Page) int {
 	if p.Limit <= 0 {
 		return coupon.ListLimitDefault
@@ -64,30 +64,30 @@ func SizeOf(p Page) int {
 	return p.Limit
 }
 
-// RedemptionQuery filters redemptions. Empty fields filter nothing.
+// RedemptionQuery filters redemptions. Empty fields match everything.
 type RedemptionQuery struct {
 	Page
 	Result   string // SUCCESS or FAILURE
 	Status   string // SUCCEEDED, ROLLED_BACK
-	Campaign string // name or id
-	Customer string // id or source id
-	Voucher  string // code or id
-	Order    string // order source id
-	// WithRollbacks lists the rollbacks, too, each at its own date. They have no Status to filter by.
+	Campaign string // name or ID
+	Customer string // ID or source ID
+	Voucher  string // code or ID
+	Order    string // source ID
+	// WithRollbacks includes rollbacks at their own dates. It cannot be combined with Status.
 	WithRollbacks bool
-	// Created bounds the date: [After, Before).
+	// After and Before bound the date: [After, Before).
 	After, Before wire.Time
 }
 
 // VoucherQuery filters vouchers.
 type VoucherQuery struct {
 	Page
-	Campaign      string // name or id
-	Customer      string // holder: id or source id
+	Campaign      string // name or ID
+	Customer      string // owner ID or source ID
 	Category      string
 	Code          string
-	After, Before wire.Time // of creation: [After, Before)
-	// ReadOut is a whole code, whatever its blanks, dashes and capitals.
+	After, Before wire.Time // creation time: [After, Before)
+	// ReadOut matches a full code, ignoring spaces, dashes and case.
 	ReadOut string
 }
 
@@ -100,17 +100,17 @@ type CampaignQuery struct {
 // CustomerQuery filters customers.
 type CustomerQuery struct {
 	Page
-	Email         string // the customer whom it leads to
+	Email         string // selects the customer that it identifies
 	Name          string
 	City          string
-	Segment       string    // id or name
-	After, Before wire.Time // of creation: [After, Before)
+	Segment       string    // ID or name
+	After, Before wire.Time // creation time: [After, Before)
 }
 
 // OrderQuery filters orders.
 type OrderQuery struct {
 	Page
-	Customer      string    // id or source id
+	Customer      string    // ID or source ID
 	Status        string    // CREATED, PAID, CANCELED, FULFILLED
-	After, Before wire.Time // of the beginning: [After, Before)
+	After, Before wire.Time // creation time: [After, Before)
 }

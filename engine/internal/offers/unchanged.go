@@ -13,18 +13,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Clients read an object, change a field of it and send all of it back. So an update may
-// have what cannot be changed, as long as it is what the object has now. Anything else is
-// refused: passed over in silence, a new discount would be taken for given.
+// Clients send whole objects back, so an update may include immutable fields if they are unchanged.
+// A different value is rejected, since ignoring it would look like success.
 
-// keepsCampaign refuses an update that would change what is fixed when a campaign is made.
+// keepsCampaign rejects changes to a campaign's immutable fields.
 func (e *Offers) keepsCampaign(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) error {
 	assignments := renderAssignments(e.core.Catalog.View(), campaign)
 	fixed := func(field, details string) error {
 		return core.Field(c, wire.KeyNotSupported, field, "cannot be changed here: "+details)
 	}
 	switch on, said := req.Active.Get(); {
-	case campaign.Ordinal == noCampaign: // there is nothing to compare with
+	case campaign.Ordinal == noCampaign: // nothing to compare with
 	case req.Name != "" && req.Name != campaign.Name && !e.isBlank(campaign):
 		return fixed("name", "only a draft campaign without codes can be renamed")
 	case req.CampaignType != "" && req.CampaignType != campaign.CampaignType:
@@ -41,13 +40,12 @@ func (e *Offers) keepsCampaign(c *core.Call, campaign *catalog.Campaign, req *wi
 	return nil
 }
 
-// isBlank reports a draft without codes, of which more can change: nobody has seen anything of it.
+// isBlank reports whether a campaign is a draft without codes, which allows more changes.
 func (e *Offers) isBlank(campaign *catalog.Campaign) bool {
 	return campaign.Draft && e.CodesOf(campaign) == 0
 }
 
-// keepsTiers compares the tiers of a promotion with those that an update says that it has. What
-// was redeemed since, and when they were changed, is no matter.
+// keepsTiers compares a promotion's tiers with an update's, ignoring usage and timestamps.
 func (e *Offers) keepsTiers(campaign *catalog.Campaign, promotion wire.Raw) bool {
 	var said struct {
 		Tiers []map[string]any `json:"tiers"`
@@ -67,8 +65,7 @@ func (e *Offers) keepsTiers(campaign *catalog.Campaign, promotion wire.Raw) bool
 	return said.Tiers == nil || len(said.Tiers) == len(now)
 }
 
-// keepsAssignments compares the validation rules of a campaign with those that an update
-// says that it has. An empty object says nothing.
+// keepsAssignments compares rule assignments with an update's. An empty object matches.
 func keepsAssignments(now, said *wire.Assignments) bool {
 	switch {
 	case said == nil || said.Object == "" && len(said.Data) == 0 && said.Total == 0:
@@ -79,13 +76,12 @@ func keepsAssignments(now, said *wire.Assignments) bool {
 	return has(now.Data, said.Data)
 }
 
-// keepsRule is keepsAssignments for a code, whose copy may be older than its rule. That stays.
+// keepsRule is keepsAssignments for a code, whose copy may predate its rule.
 func keepsRule(now, said *wire.Assignments) bool {
 	return said == nil || len(said.Data) == 0 && said.Total == 0 || keepsAssignments(now, said)
 }
 
-// keepsVoucher refuses an update that would change what is fixed when a code is made. now
-// is the code as it is shown.
+// keepsVoucher rejects changes to a code's immutable fields. now is the rendered code.
 func keepsVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate) error {
 	fixed := func(field, details string) error {
 		return core.Field(c, wire.KeyNotSupported, field, "cannot be changed here: "+details)
@@ -111,7 +107,8 @@ func keepsVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Voucher, code 
 	case req.Gift != nil && req.Gift.Amount.Set && req.Gift.Amount != amount:
 		return fixed("gift.amount", balance)
 	case req.Gift != nil && req.Gift.Balance.Set && req.Gift.Balance != left &&
-		req.Gift.Balance.Value != req.Gift.Amount.Or(0)-req.Gift.SubtractedAmount.Or(0): // else the card was used since
+		// otherwise a consistent copy from before a payment
+		req.Gift.Balance.Value != req.Gift.Amount.Or(0)-req.Gift.SubtractedAmount.Or(0):
 		return fixed("gift.balance", balance)
 	case req.Gift != nil && req.Gift.Currency != "" && req.Gift.Currency != currency:
 		return fixed("gift.currency", "a card's currency is fixed")
@@ -125,16 +122,15 @@ func keepsVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Voucher, code 
 	return nil
 }
 
-// sameCode reports two texts that mean one code.
+// sameCode compares two codes after normalization.
 func sameCode(rules coupon.CodeRules, a, b string) bool {
 	one, err := rules.AppendFolded(nil, []byte(a))
 	other, err2 := rules.AppendFolded(nil, []byte(b))
 	return errors.Join(err, err2) == nil && bytes.Equal(one, other)
 }
 
-// withoutInherited leaves out what the code has from its campaign, and would not follow it
-// in any more: the answer shows that as the code's. It leaves out the holder that the code
-// has, too, who may have been forgotten since: then nobody can be given a code by that id.
+// withoutInherited drops echoed values that the code inherits, so that it keeps following its
+// campaign. It also drops an unchanged owner, who may have been erased.
 func withoutInherited(req *wire.VoucherUpdate, now *wire.Voucher, code *shard.CodeView) *wire.VoucherUpdate {
 	own := *req
 	if start, ok := req.StartDate.Get(); ok && code.Mask&shard.SpecFrom == 0 && start == now.StartDate {
@@ -147,7 +143,7 @@ func withoutInherited(req *wire.VoucherUpdate, now *wire.Voucher, code *shard.Co
 		own.Category = wire.Opt[string]{}
 	}
 	if holder, ok := req.HolderID.Get(); ok && holder != "" && holder == now.HolderID {
-		own.HolderID, own.Holder = wire.Opt[string]{}, nil // who was forgotten does not come back by it
+		own.HolderID, own.Holder = wire.Opt[string]{}, nil // do not recreate an erased customer
 	}
 	if only, ok := req.HolderOnly.Get(); ok && only == now.HolderOnly {
 		own.HolderOnly = wire.Opt[bool]{}
@@ -155,8 +151,8 @@ func withoutInherited(req *wire.VoucherUpdate, now *wire.Voucher, code *shard.Co
 	return &own
 }
 
-// has reports whether whole, as JSON, has all that part says. An empty text says nothing, nor
-// does false of what is only shown when it is true.
+// has reports whether part is a subset of whole as JSON. It ignores empty strings, and false where
+// whole omits the field.
 func has(whole, part any) bool {
 	all, err := json.Marshal(whole)
 	said, err2 := json.Marshal(part)

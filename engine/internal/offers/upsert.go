@@ -10,14 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Upsert changes a document, or creates the one that is not there yet.
+// Upsert describes updating or creating a document.
 type Upsert struct {
-	ref     string // what is changed; it must be there
-	id, Key string // without ref: by which it is found, else created
+	ref     string // must exist if set
+	id, Key string // used to find or create it without ref
 	parent  *catalog.Document
 	Said    any
-	// Edit makes the new content out of the old one, which is empty for a new document. It
-	// runs again when somebody else changed the document meanwhile.
+	// Edit returns the new content. body is empty for a new document. It runs again on conflict.
 	Edit func(body []byte) ([]byte, error)
 }
 
@@ -41,7 +40,7 @@ func (e *Offers) UpsertDocument(ctx context.Context, c *core.Call, k core.Docume
 		if err != nil {
 			return nil, err
 		}
-		// An id of another system is the only name that such a product has.
+		// Another system's ID may be the product's only name.
 		put, body := &catalog.PutDocument{Key: cmp.Or(u.Key, u.id), Parent: named.Parent}, []byte(nil)
 		if old != nil {
 			put.Document, put.Basis, put.Key, put.Parent, body = old.Ordinal, old.Version, cmp.Or(u.Key, old.Key), 0, old.Body
@@ -50,7 +49,7 @@ func (e *Offers) UpsertDocument(ctx context.Context, c *core.Call, k core.Docume
 			return nil, core.AsWire(c, err)
 		}
 		d, err := e.core.PutDocument(ctx, c, k, named, put)
-		if core.IsReevaluate(err) || old == nil && core.IsKey(err, wire.KeyDuplicateFound) { // made by somebody else just now
+		if core.IsReevaluate(err) || old == nil && core.IsKey(err, wire.KeyDuplicateFound) { // created concurrently
 			continue
 		}
 		return d, err
@@ -58,7 +57,7 @@ func (e *Offers) UpsertDocument(ctx context.Context, c *core.Call, k core.Docume
 	return nil, core.Fail(c, wire.KeyUnavailable, "The "+k.Name+" was modified concurrently; try again")
 }
 
-// find returns what is to be changed, nil for what is to be created.
+// find returns the document to update, or nil to create one.
 func (u *Upsert) find(v catalog.View, c *core.Call, k core.DocumentKind) (*catalog.Document, error) {
 	var found *catalog.Document
 	for _, ref := range [...]string{u.ref, u.id, u.Key} {

@@ -13,17 +13,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Validate says what a redemption of the same request would get now. It changes
-// nothing and promises nothing for later: only redeeming counts, or a session, which
-// reserves what is applicable.
+// Validate returns the result that redeeming the request would have at this moment. It writes and
+// guarantees nothing, unless a session reserves the applicable codes.
 func (e *Offers) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
 	val := e.newValidation(&c, req)
 	defer val.Release()
 	if err := val.respond(ctx, out); err != nil || !val.partial {
 		return err
 	}
-	// With PARTIAL the redeemables are those that apply. Where none does, the first of them has
-	// to say why.
+	// PARTIAL lists only the applicable codes. If there are none, keep the reasons.
 	if slices.ContainsFunc(out.Redeemables, isApplicable) {
 		out.Redeemables = slices.DeleteFunc(out.Redeemables, func(v wire.RedeemableResult) bool { return !isApplicable(v) })
 	}
@@ -32,7 +30,7 @@ func (e *Offers) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequ
 
 func isApplicable(v wire.RedeemableResult) bool { return v.Status == wire.Applicable }
 
-// ValidateVoucher is Validate in the older shape of /vouchers/{code}/validate.
+// ValidateVoucher is Validate in the legacy format of /vouchers/{code}/validate.
 func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
 	if len(req.Redeemables) == 0 {
 		named := *req
@@ -144,7 +142,7 @@ func (val validation) Attempt(ctx context.Context) (Action, error) {
 	return val.quoteInput(ctx)
 }
 
-// fillValidation renders the verdict on each code, in the order in which they are applied.
+// fillValidation renders each code's result and the order.
 func (val validation) fillValidation(out *wire.ValidationResponse) error {
 	check, worst := val.ev.refused()
 	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules}
@@ -197,8 +195,8 @@ func (val validation) fillValidation(out *wire.ValidationResponse) error {
 	return nil
 }
 
-// metadataShown are those of an applicable code, with the shapes of Voucherify and for who may read codes. They may
-// say who has it.
+// metadataShown returns a code's metadata in Voucherify's format. It may identify the owner, so the
+// caller must be able to read codes and customers.
 func (ev *Evaluation) metadataShown(p *part) wire.Raw {
 	c := &ev.C.Caller
 	if !DefaultsOf(ev.project).TheirShapes || p.object() != wire.ObjectVoucher || core.AsShopper(ev.C) != nil || !c.May(staff.Codes, staff.Read) || !c.May(staff.Customers, staff.Read) {
@@ -207,24 +205,25 @@ func (ev *Evaluation) metadataShown(p *part) wire.Raw {
 	return MetadataOr(p.Look.View.Metadata)
 }
 
-// nameKnown names the customer in an order of a validation, with the shapes of Voucherify.
+// nameKnown adds an existing customer to the order in Voucherify's format.
 func (in *input) nameKnown(order *wire.OrderCalculated) {
 	if order != nil && DefaultsOf(in.project).TheirShapes && in.customer.ID != (coupon.ID{}) && in.customer.Create == nil && core.AsShopper(in.C) == nil {
 		in.E.nameCustomer(order, in.customer.ID)
 	}
 }
 
-// ListLeftOut lists once more what is not applicable. Clients of Scrip take the list of what is
-// inapplicable for the sign that the rest was assessed without it, which it was in the mode
-// PARTIAL alone. Those of Voucherify get it in both modes.
+// ListLeftOut fills in the inapplicable and skipped lists. Scrip's clients take the former to mean
+// that the rest was evaluated without those codes, so they get it only with PARTIAL. Voucherify's
+// always do.
 func ListLeftOut(out *wire.ValidationResponse, p *catalog.Project, partial bool) {
 	if out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables); !partial && !DefaultsOf(p).TheirShapes {
 		out.Inapplicable = nil
 	}
 }
 
-// trackingID is that of the request. With the shapes of Voucherify a customer has one, too: the name that the request
-// has for her. Not where it is the key of redemptions: clients send it back, and she could redeem once.
+// trackingID returns the request's tracking ID. In Voucherify's format it defaults to the
+// customer's identifier, unless it serves as the idempotency key: clients echo it, so the customer
+// could redeem only once.
 func (in *input) trackingID() string {
 	said := in.req.Customer
 	if in.req.TrackingID != "" || said == nil || !DefaultsOf(in.project).TheirShapes || in.project.IdempotencySource == core.SourceTracking {
@@ -233,7 +232,7 @@ func (in *input) trackingID() string {
 	return cmp.Or(said.SourceID, said.ID)
 }
 
-// noted notes a refusal as one of a code, unless nothing was really asked.
+// noted logs a code's decline, except for simulations and cashier prompts.
 func (val validation) noted(p *part, why *wire.Error) *wire.Error {
 	if !val.assume.Simulation && !val.asksOn(why) {
 		val.blamed = p
@@ -242,7 +241,7 @@ func (val validation) noted(p *part, why *wire.Error) *wire.Error {
 	return why
 }
 
-// steps is the order as it was evaluated.
+// steps returns the evaluated order.
 func (ev *Evaluation) steps() *orderSteps {
 	s := &orderSteps{has: ev.cart.has && ev.priced == coupon.OK, Order: ev.cart.order, Steps: ev.ownSteps(), before: ev.takenBefore()}
 	for i, p := range ev.chosen {
@@ -256,7 +255,7 @@ func (ev *Evaluation) steps() *orderSteps {
 	return s
 }
 
-// offer is what an applicable code gives.
+// offer renders an applicable code's discount or payment.
 func (ev *Evaluation) offer(p *part) wire.ResultDetails {
 	v := &p.Look.View
 	if v.IsGift {

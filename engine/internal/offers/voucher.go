@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Voucher reads a code by its text or its id, linearizably.
+// Voucher returns a code by text or ID. The read is linearizable.
 func (e *Offers) Voucher(ctx context.Context, c core.Call, ref string) (*wire.Voucher, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -27,13 +27,12 @@ func (e *Offers) Voucher(ctx context.Context, c core.Call, ref string) (*wire.Vo
 	return out, nil
 }
 
-// FindCode reads a code that exists, after a read index.
+// FindCode reads an existing code after a read index.
 func (e *Offers) FindCode(ctx context.Context, c *core.Call, ref string) (codeRef, *shard.Look, error) {
 	return e.FindToChange(ctx, c, ref, 0, coupon.Hash{})
 }
 
-// callersKey is the hash of the key that the caller gave for an operation, or
-// zero.
+// callersKey returns the hash of the caller's idempotency key, or zero.
 func (e *Offers) callersKey(c *core.Call, op core.Operation) coupon.Hash {
 	if c.Key == "" {
 		return coupon.Hash{}
@@ -41,9 +40,8 @@ func (e *Offers) callersKey(c *core.Call, op core.Operation) coupon.Hash {
 	return e.core.KeyHash(c.Caller.Project, op, c.Key)
 }
 
-// FindToChange is find for a change of the given kind and key. A code that is
-// gone still answers for the changes that were made to it (P3): the shard finds the
-// receipt.
+// FindToChange is FindCode for a keyed change. It also returns a deleted code that has the key's
+// receipt (P3).
 func (e *Offers) FindToChange(ctx context.Context, c *core.Call, ref string, kind shard.Kind, key coupon.Hash) (codeRef, *shard.Look, error) {
 	v := e.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
@@ -52,7 +50,8 @@ func (e *Offers) FindToChange(ctx context.Context, c *core.Call, ref string, kin
 	r := e.ResolveText(ProjectOf(c, v), ref, nil)
 	if !isPlain(ref) {
 		_, grouped := coupon.Ungrouped(coupon.AsTyped(ref))
-		r = e.orLooksLike(ProjectOf(c, v), ref, r, kind == 0 || grouped) // a change is not made to whom a space tells apart
+		// a write must not hit a code that differs by a space
+		r = e.orLooksLike(ProjectOf(c, v), ref, r, kind == 0 || grouped)
 	}
 	r.Query.Kind, r.Query.Key = kind, key
 	l := new(shard.Look)
@@ -65,8 +64,7 @@ func (e *Offers) FindToChange(ctx context.Context, c *core.Call, ref string, kin
 		return r, l, err
 	}
 	if l.View.Found && e.Gone(&l.View) && !l.HasReceipt && !key.IsZero() {
-		// The campaign may be gone since the look, and the same request answered
-		// between the two.
+		// A concurrent duplicate may have succeeded just before the campaign was deleted.
 		if err := e.lookCurrent(ctx, &r, l); err != nil {
 			return r, l, core.Replication(c, err)
 		}
@@ -78,7 +76,7 @@ func (e *Offers) FindToChange(ctx context.Context, c *core.Call, ref string, kin
 	return r, l, nil
 }
 
-// CatchUp waits until the catalog is as new as what the code refers to.
+// catchUp waits until the catalog has everything that the code refers to.
 func (e *Offers) catchUp(ctx context.Context, c *core.Call, v *shard.CodeView) error {
 	if need := max(v.CampaignCreatedIndex, v.Fence); need > e.core.Catalog.View().Index() {
 		if err := e.core.CatLog.WaitApplied(ctx, need); err != nil {
@@ -88,7 +86,7 @@ func (e *Offers) catchUp(ctx context.Context, c *core.Call, v *shard.CodeView) e
 	return nil
 }
 
-// Gone says that the code, or the campaign it belonged to, was deleted.
+// Gone reports whether the code or its campaign was deleted.
 func (e *Offers) Gone(v *shard.CodeView) bool {
 	if v.Deleted {
 		return true
@@ -97,8 +95,8 @@ func (e *Offers) Gone(v *shard.CodeView) bool {
 	return v.Campaign != 0 && (campaign == nil || campaign.Deleted != 0)
 }
 
-// ProposeChange replicates a change that is evaluated at a catalog index, again
-// when that turns out to be old. make builds the command for an index.
+// ProposeChange proposes the command that build returns for a catalog index, and retries if that
+// index was stale.
 func (e *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardGroup, campaign *catalog.Campaign, build func(index uint64) []byte) (shard.Reply, error) {
 	for range AttemptsMax {
 		if err := e.core.MayChange(c); err != nil {
@@ -129,8 +127,7 @@ func (e *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardG
 	return shard.Reply{}, core.Fail(c, wire.KeyUnavailable, "The campaign was modified concurrently; try again")
 }
 
-// ProposeOnce proposes a change. When the shard answers coupon.Stale, the catalog that it
-// has met is here on return.
+// ProposeOnce proposes a command. On coupon.Stale it waits for the catalog to catch up.
 func (e *Offers) ProposeOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, cmd []byte) (shard.Reply, error) {
 	if core.Proof(&c.Caller).Tries {
 		return shard.Reply{}, e.core.EndDryRun(c, shard.Since(cmd))

@@ -10,8 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// UpdateVoucher changes the fields that the request names and no others, and of metadata the
-// keys.
+// UpdateVoucher applies a partial update. Metadata is merged by key.
 func (e *Offers) UpdateVoucher(ctx context.Context, c core.Call, ref string, req *wire.VoucherUpdate) (*wire.Voucher, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -32,7 +31,7 @@ func (e *Offers) UpdateVoucher(ctx context.Context, c core.Call, ref string, req
 	return nil, core.Fail(&c, wire.KeyUnavailable, "The voucher was modified concurrently; try again")
 }
 
-// updateVoucher tries once.
+// updateVoucher makes one attempt.
 func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req *wire.VoucherUpdate, drawnBy coupon.Hash) (*wire.Voucher, error) {
 	r, l, err := e.FindToChange(ctx, &c, ref, shard.KindUpdate, e.callersKey(&c, core.OpUpdate))
 	if err != nil {
@@ -78,7 +77,7 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	if err := e.mayLeave(ctx, &c, &l.View, &q); err != nil {
 		return nil, err
 	}
-	// Nothing that the request says is refused after this: with it a holder may come into being.
+	// This is the last validation, because the next steps may create a customer.
 	if err := e.checkTermsUpdate(&c, now, req); err != nil {
 		return nil, err
 	}
@@ -98,7 +97,7 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	if err == nil {
 		e.tellUpdate(ctx, &c, l.View.Campaign, &q, now, out)
 	}
-	if err == nil && q.Terms { // else others may have changed the code meanwhile
+	if err == nil && q.Terms { // otherwise concurrent changes were not excluded
 		e.RecentEdits.Note(&c, saved, out.UpdatedAt)
 	}
 	return review.annotate(out, err)
@@ -114,7 +113,7 @@ func (e *Offers) identifyVoucherUpdate(c *core.Call, req wire.VoucherUpdate) (co
 	return e.core.Identify(c, core.OpUpdate, e.core.FingerprintOf(core.OpUpdate, body)), nil
 }
 
-// tellUpdate writes down what an update has made of a code, and adds the notices of the answer.
+// tellUpdate audits an update and adds its notices.
 func (e *Offers) tellUpdate(ctx context.Context, c *core.Call, campaign uint32, q *shard.Update, was, out *wire.Voucher) {
 	e.noteVoucher(ctx, c, "voucher.updated", was, out)
 	e.notePIN(ctx, c, out.ID, q)
@@ -123,7 +122,7 @@ func (e *Offers) tellUpdate(ctx context.Context, c *core.Call, campaign uint32, 
 	}
 }
 
-// mayLeave refuses what a change would make of a code.
+// mayLeave validates and authorizes the result of an update.
 func (e *Offers) mayLeave(ctx context.Context, c *core.Call, v *shard.CodeView, q *shard.Update) error {
 	if !datesInOrder(v, q) {
 		return core.Field(c, wire.KeyInvalidVoucher, "expiration_date", "must be after start_date")
@@ -134,13 +133,12 @@ func (e *Offers) mayLeave(ctx context.Context, c *core.Call, v *shard.CodeView, 
 	return e.MayWritePIN(ctx, c, changesPIN(q))
 }
 
-// datesInOrder reports that a change leaves a code with an end after its start, or leaves both.
+// datesInOrder reports whether q leaves the dates unchanged or in order.
 func datesInOrder(v *shard.CodeView, q *shard.Update) bool {
 	from, until := datesAfter(v, q)
 	return from < until || (q.Set.Mask|q.Clear)&(shard.SpecFrom|shard.SpecUntil) == 0
 }
 
-// datesAfter are the dates that a change leaves a code with.
 func datesAfter(v *shard.CodeView, q *shard.Update) (from, until int64) {
 	from, until = v.From, v.Until
 	if q.Clear&shard.SpecFrom != 0 {
@@ -158,8 +156,7 @@ func datesAfter(v *shard.CodeView, q *shard.Update) (from, until int64) {
 	return from, until
 }
 
-// unlessChanged lets a refusal of a change out, unless the same request came a
-// second time and was answered meanwhile (P3).
+// unlessChanged returns the given error unless a concurrent duplicate has succeeded (P3).
 func (e *Offers) unlessChanged(ctx context.Context, c *core.Call, r *codeRef, refusal error, id core.Identity) (*wire.Voucher, error) {
 	var l shard.Look
 	if err := e.lookCurrent(ctx, r, &l); err != nil {
@@ -171,8 +168,8 @@ func (e *Offers) unlessChanged(ctx context.Context, c *core.Call, r *codeRef, re
 	return e.stored(c, r.Group, &l.Receipt, id.Fingerprint)
 }
 
-// compileUpdate reads an update: absent stays, null clears, a value is set. It returns the new
-// holder, who may have to be created yet.
+// compileUpdate compiles a partial update; null clears a field. It returns the new owner, who may
+// not exist yet.
 func (e *Offers) compileUpdate(c *core.Call, w *wire.VoucherUpdate, q *shard.Update) (holder *CustomerRef, err error) {
 	patchTime(q, shard.SpecFrom, &q.Set.From, w.StartDate)
 	patchTime(q, shard.SpecUntil, &q.Set.Until, w.ExpirationDate)
@@ -228,8 +225,7 @@ func patchText(q *shard.Update, bit shard.SpecMask, to *[]byte, w wire.Opt[strin
 	}
 }
 
-// patchMetadata reads what an update says of metadata: null clears them, and an object
-// changes the keys that it has in those of now.
+// patchMetadata merges an update into the current metadata by key; null clears all.
 func patchMetadata(q *shard.Update, now []byte, w wire.Opt[wire.Raw]) {
 	if w.Null {
 		q.Clear |= shard.SpecMetadata
@@ -241,8 +237,7 @@ func patchMetadata(q *shard.Update, now []byte, w wire.Opt[wire.Raw]) {
 	patchText(q, shard.SpecMetadata, &q.Set.Metadata, wire.Some(string(wire.Raw(now).Patch(w.Value))))
 }
 
-// SetVoucherEnabled switches a code. When it returns, no redemption of the code
-// that comes later passes, or none is refused for it (P7).
+// SetVoucherEnabled enables or disables a code. The change applies to every later redemption (P7).
 func (e *Offers) SetVoucherEnabled(ctx context.Context, c core.Call, ref string, on bool) (*wire.Voucher, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -267,7 +262,7 @@ func (e *Offers) SetVoucherEnabled(ctx context.Context, c core.Call, ref string,
 	return out, err
 }
 
-// DeleteVoucher ends a code. Its redemptions stay.
+// DeleteVoucher deletes a code but not its redemptions.
 func (e *Offers) DeleteVoucher(ctx context.Context, c core.Call, ref string) error {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err

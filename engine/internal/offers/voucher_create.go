@@ -12,8 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CreateVoucher issues one code: the given text, or with an empty one a text
-// that is drawn.
+// CreateVoucher issues one code, generating it if none is given.
 func (e *Offers) CreateVoucher(ctx context.Context, c core.Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
 	ref := req.CampaignID
 	if ref == "" {
@@ -30,19 +29,19 @@ func (e *Offers) AddVoucher(ctx context.Context, c core.Call, campaign, code str
 	return e.issue(ctx, &c, campaign, code, req)
 }
 
-// creation is one request for one code, on its way.
+// creation holds the state of a request to create one code.
 type creation struct {
 	e        *Offers
 	c        *core.Call
 	p        *catalog.Project
-	ref      string            // the campaign in the caller's words; "" for none
+	ref      string            // requested campaign; "" for none
 	campaign *catalog.Campaign // set by prepare; nil for none
 	req      *wire.VoucherCreate
 	spec     shard.Spec // set by prepare
 	id       core.Identity
 }
 
-// issue makes one code. ref names its campaign, "" for a standalone code.
+// issue creates one code. ref names its campaign, or is "" for a standalone code.
 func (e *Offers) issue(ctx context.Context, c *core.Call, ref, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
 	if err := e.core.Admit(ctx, c, core.RoleUser); err != nil {
 		return nil, err
@@ -97,7 +96,7 @@ func (e *Offers) issue(ctx context.Context, c *core.Call, ref, code string, req 
 	return out, err
 }
 
-// named issues the text that the caller gave, which is the anchor of the key.
+// named issues the caller's text, which anchors the idempotency key.
 func (n *creation) named(ctx context.Context, code string) (*wire.Voucher, error) {
 	parsed, err := RulesOf(n.p).Parse(code)
 	if err != nil {
@@ -105,7 +104,7 @@ func (n *creation) named(ctx context.Context, code string) (*wire.Voucher, error
 	}
 	t := n.text(parsed)
 	if out, err := n.before(&t); out != nil || err != nil {
-		return out, err // also of a word that was not reserved then
+		return out, err // even if the word has since become reserved
 	}
 	if _, err := RulesOf(n.p).ParseNew(code); err != nil {
 		return nil, core.Field(n.c, wire.KeyInvalidCode, "code", strings.TrimPrefix(err.Error(), "the "))
@@ -114,7 +113,7 @@ func (n *creation) named(ctx context.Context, code string) (*wire.Voucher, error
 	if refusal == nil || n.c.Key == "" {
 		return out, refusal
 	}
-	// The same request may have come a second time and been answered meanwhile.
+	// A concurrent duplicate may have succeeded.
 	if _, err := t.ref.Group.Log.ReadIndex(ctx); err != nil {
 		return nil, refusal
 	}
@@ -134,7 +133,7 @@ func (n *creation) attempt(ctx context.Context, t *codeText) (*wire.Voucher, err
 	return n.create(ctx, t)
 }
 
-// codeText is a text that a code may get, and where it belongs.
+// codeText is a candidate code with its lookup key.
 type codeText struct {
 	code coupon.Code
 	ref  codeRef
@@ -150,8 +149,8 @@ func (n *creation) text(code coupon.Code) codeText {
 	return codeText{code, r}
 }
 
-// before returns the code that the key has made of the text, or nothing. It may be
-// asked of memory: a receipt that is there was committed.
+// before returns the code that the key created from t, or nil. A local read suffices, since any
+// receipt is committed.
 func (n *creation) before(t *codeText) (*wire.Voucher, error) {
 	var l shard.Look
 	if err := t.ref.lookWithReceipt(&l); !l.HasReceipt {
@@ -160,8 +159,8 @@ func (n *creation) before(t *codeText) (*wire.Voucher, error) {
 	return n.e.stored(n.c, t.ref.Group, &l.Receipt, n.id.Fingerprint)
 }
 
-// prepare finds the campaign and compiles what the code is to be. It is the part
-// that asks the state, and that makes the holder if need be.
+// prepare resolves the campaign and compiles the code. It depends on current state and may create
+// the owner.
 func (n *creation) prepare(ctx context.Context) (err error) {
 	if n.campaign, err = n.findCampaign(ctx); err != nil {
 		return err
@@ -195,8 +194,8 @@ func (n *creation) prepare(ctx context.Context) (err error) {
 	return err
 }
 
-// FindCampaign asks memory first: only its no needs a read index. A code that was read on another server
-// has the id that its campaign has there, and the name.
+// findCampaign needs a read index only on a miss. It falls back from ID to name, for codes exported
+// from another server.
 func (n *creation) findCampaign(ctx context.Context) (*catalog.Campaign, error) {
 	if n.ref == "" {
 		return nil, nil
@@ -211,7 +210,6 @@ func (n *creation) findCampaign(ctx context.Context) (*catalog.Campaign, error) 
 	return found, err
 }
 
-// create has the shard issue the text.
 func (n *creation) create(ctx context.Context, t *codeText) (*wire.Voucher, error) {
 	if err := n.e.CreateTerms(ctx, n.c, &t.ref, t.code.Issued, n.campaign, n.req); err != nil {
 		return nil, err
@@ -250,7 +248,7 @@ func (e *Offers) voucherAt(c *core.Call, g *core.ShardGroup, slot uint16, ordina
 		return nil, core.Fail(c, wire.KeyInternalError, "the voucher does not exist")
 	}
 	out := e.showVoucher(e.core.Catalog.View(), &l.View)
-	if out.HolderID != "" { // the many without one are spared the views
+	if out.HolderID != "" { // skip the views for unassigned codes
 		e.CountPublications(&l.View, out)
 	}
 	return out, nil

@@ -13,34 +13,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// DrawAttempts bounds how often a drawn text may turn out to be taken: at the
-// fullest that a pattern may be, one draw in a thousand is.
+// DrawAttempts bounds retries after collisions. At a pattern's maximum density, one in 1,000
+// candidates collides.
 const DrawAttempts = 16
 
-// A drawn text does not follow from the key alone: it follows from the pattern too,
-// and from what is taken. Three things make that one key leads to one code (P3),
-// whatever crashes between them and however many identical requests run at once:
+// A generated code depends on the idempotency key, the pattern and the existing codes. Three rules
+// ensure one code per key despite crashes and concurrent duplicates (P3):
 //
-//   - The texts that a key draws by a pattern are a sequence which the key and the
-//     cluster's secret determine. Where the code lands there lies its receipt.
-//   - A claim binds the key to the request and its campaign, in a slot that follows
-//     from the key alone, before the first text is tried. So two requests that ask
-//     for different patterns, and hence draw different sequences, cannot both go on:
-//     the shard tells the second one of the conflict. A campaign's own pattern never
-//     changes.
-//   - A text that was ever a code is never drawn, though it were free again. To be
-//     taken is then for ever, and all requests of a key agree on the first text of
-//     the sequence that is not: they meet there, and the shard lets one of them make
-//     the code and answers the others from its receipt. If a text could become free,
-//     a retry would find an earlier one than the first attempt did, and make a
-//     second code.
+//   - The key and cluster secret determine the sequence of candidates for a pattern. The receipt is
+//     stored with the code.
+//   - Before the first candidate, a claim binds the key to the request and campaign, in a slot
+//     derived from the key alone. A request with another pattern therefore conflicts. A campaign's
+//     own pattern never changes.
+//   - Text that was ever a code is skipped, even if it is free again. All attempts thus agree on
+//     the first unused candidate, where one creates the code and the others replay. Otherwise a
+//     retry could find an earlier candidate and create a second code.
 //
-// The look that finds a text untouched follows a read index, and the command that follows is
-// void after CommandMillisMax; in so short a time no text is issued, deleted and
-// forgotten. A claim whose request failed stays for its day: the request may come
-// again, another one needs another key.
+// A candidate is checked after a read index, and the command expires after CommandMillisMax, too
+// soon for a code to be issued, deleted and purged. The claim of a failed request lasts a day: that
+// request can be retried, but a different one needs a new key.
 
-// drawn issues a text that is drawn.
 func (n *creation) drawn(ctx context.Context) (*wire.Voucher, error) {
 	if n.c.Key == "" {
 		return n.draw(ctx)
@@ -52,7 +44,7 @@ func (n *creation) drawn(ctx context.Context) (*wire.Voucher, error) {
 	if refusal == nil {
 		return out, nil
 	}
-	// The same request may have come a second time and been answered meanwhile.
+	// A concurrent duplicate may have succeeded.
 	for _, g := range n.e.core.Shards {
 		if _, err := g.Log.ReadIndex(ctx); err != nil {
 			return nil, refusal
@@ -64,11 +56,10 @@ func (n *creation) drawn(ctx context.Context) (*wire.Voucher, error) {
 	return nil, refusal
 }
 
-// claimSlot follows from the key alone, by bits that the slot's index does not use.
+// claimSlot derives a slot from key bits that the slot's index does not use.
 func (n *creation) claimSlot() uint16 { return coupon.Hash{Hi: n.id.Key.Lo}.Slot() }
 
-// claimPrint is the fingerprint of a claim: the request, and the campaign that its
-// words meant then.
+// claimPrint covers the request and the campaign that it resolved to.
 func (n *creation) claimPrint(campaign *catalog.Campaign) uint64 {
 	said := binary.LittleEndian.AppendUint64(nil, n.id.Fingerprint)
 	if campaign == nil {
@@ -77,9 +68,9 @@ func (n *creation) claimPrint(campaign *catalog.Campaign) uint64 {
 	return n.e.core.FingerprintOf(core.OpCreate, said, []byte(campaign.ID))
 }
 
-// drawnBefore returns the code that the key has made, nothing, or a conflict. What
-// it reads was committed; whether it is all there is, the caller finds out by a read index.
-// The campaign is the one that was claimed, which may be gone and its name another's.
+// drawnBefore returns the code that the key created, nil, or a conflict. A nil result is certain
+// only after a read index. It uses the claimed campaign, which may have been deleted and its name
+// reused.
 func (n *creation) drawnBefore(ctx context.Context) (*wire.Voucher, error) {
 	slot := n.claimSlot()
 	var rec shard.Record
@@ -100,7 +91,7 @@ func (n *creation) drawnBefore(ctx context.Context) (*wire.Voucher, error) {
 			return true, HistoryError(n.c, err)
 		}
 		if !l.HasReceipt {
-			return !l.View.Found, nil // at a text that never was a code nothing was made yet
+			return !l.View.Found, nil // no attempt got past an unused candidate
 		}
 		var err error
 		made, err = n.e.stored(n.c, t.ref.Group, &l.Receipt, n.id.Fingerprint)
@@ -109,7 +100,7 @@ func (n *creation) drawnBefore(ctx context.Context) (*wire.Voucher, error) {
 	return made, err
 }
 
-// draw makes a code of the first text that is not taken.
+// draw issues the first unused candidate.
 func (n *creation) draw(ctx context.Context) (out *wire.Voucher, err error) {
 	if err := n.prepare(ctx); err != nil {
 		return nil, err
@@ -131,7 +122,7 @@ func (n *creation) draw(ctx context.Context) (out *wire.Voucher, err error) {
 		}
 		out, err = n.create(ctx, t)
 		if core.IsKey(err, wire.KeyDuplicateFound) || core.IsKey(err, wire.KeyCodeBlocked) {
-			return false, nil // somebody else was faster
+			return false, nil // lost a race
 		}
 		return true, err
 	})
@@ -141,8 +132,8 @@ func (n *creation) draw(ctx context.Context) (out *wire.Voucher, err error) {
 	return out, err
 }
 
-// claim binds the caller's key to the request. A minted key has nobody who could
-// come back with it.
+// claim binds the caller's key to the request. Keyless requests cannot be retried and need no
+// claim.
 func (n *creation) claim(ctx context.Context) error {
 	if n.c.Key == "" {
 		return nil
@@ -164,8 +155,7 @@ func (n *creation) claim(ctx context.Context) error {
 	return nil
 }
 
-// eachText walks the texts that the request draws, up to DrawAttempts, until use is
-// done with one; found says that it was.
+// eachText visits up to DrawAttempts candidates, and reports whether use accepted one.
 func (n *creation) eachText(campaign *catalog.Campaign, use func(*codeText) (done bool, err error)) (found bool, err error) {
 	pattern, err := n.e.Pattern(n.c, n.p, campaign, n.req.CodeConfig)
 	if err != nil {
@@ -189,7 +179,7 @@ func (n *creation) eachText(campaign *catalog.Campaign, use func(*codeText) (don
 	return false, nil
 }
 
-// Pattern compiles the code configuration of a request over its campaign's.
+// Pattern compiles the request's code format, or else the campaign's.
 func (e *Offers) Pattern(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.CodeConfig) (*coupon.CodePattern, error) {
 	if w == nil && campaign != nil && len(campaign.Voucher.CodeConfig) > 0 {
 		w = new(wire.CodeConfig)
@@ -204,8 +194,7 @@ func (e *Offers) Pattern(c *core.Call, p *catalog.Project, campaign *catalog.Cam
 	return pattern, nil
 }
 
-// draw is a source of random bytes for codes. With a key it is a stream that the
-// key and the cluster's secret determine.
+// draw supplies random bytes for codes. If fixed is set, the key and cluster secret determine them.
 type draw struct {
 	secret *coupon.Secret
 	key    coupon.Hash
@@ -218,7 +207,7 @@ func NewDraw(s *coupon.Secret, key coupon.Hash, fixed bool) *draw {
 	return &draw{secret: s, key: key, fixed: fixed}
 }
 
-// Read fills b. It never fails where crypto/rand does not.
+// Read fills b. It fails only if crypto/rand does.
 func (d *draw) Read(b []byte) (int, error) {
 	if !d.fixed {
 		return rand.Read(b)

@@ -12,9 +12,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a new code brings along that was used before, here or on another server.
+// This file handles the owner and prior usage of a new code.
 
-// HolderOf finds the customer that a new code is for, and makes one who was not seen yet.
+// HolderOf resolves a new code's owner, creating the customer if necessary.
 func (e *Offers) HolderOf(ctx context.Context, c *core.Call, p *catalog.Project, w *wire.VoucherCreate) (coupon.ID, error) {
 	who, err := e.FindNamed(c, p, w.HolderID, w.Holder)
 	if err == nil && who.ID == (coupon.ID{}) {
@@ -23,8 +23,8 @@ func (e *Offers) HolderOf(ctx context.Context, c *core.Call, p *catalog.Project,
 	return who.ID, err
 }
 
-// FindNamed finds the holder of a code without creating anybody. An id leads to somebody on the server that
-// gave it, and nowhere else: there the other names count.
+// FindNamed resolves an owner without creating one. For another server's ID, it uses the other
+// identifiers.
 func (e *Offers) FindNamed(c *core.Call, p *catalog.Project, id string, person *wire.Person) (CustomerRef, error) {
 	_, ours := e.core.Secret.ParseID(coupon.PrefixCustomer, id)
 	if foreign := !ours && strings.HasPrefix(id, coupon.PrefixCustomer); id != "" && !foreign || person == nil {
@@ -36,8 +36,7 @@ func (e *Offers) FindNamed(c *core.Call, p *catalog.Project, id string, person *
 	return e.findPerson(c, p, *person, "holder")
 }
 
-// findPerson finds a customer by what other servers know, too. An id of another server leads nowhere, and
-// is passed over.
+// findPerson resolves a customer by portable identifiers, ignoring another server's ID.
 func (e *Offers) findPerson(c *core.Call, p *catalog.Project, who wire.Person, field string) (found CustomerRef, err error) {
 	if _, ours := e.core.Secret.ParseID(coupon.PrefixCustomer, who.ID); !ours {
 		who.ID = ""
@@ -54,12 +53,12 @@ func (e *Offers) findPerson(c *core.Call, p *catalog.Project, who wire.Person, f
 	case found.nameless:
 		return found, core.Field(c, wire.KeyInvalidCustomer, field, "has no source_id, email or phone to identify a customer")
 	case found.ID != (coupon.ID{}):
-		found.Said = nil // there is nothing new to write down
+		found.Said = nil // nothing to store
 	}
 	return found, nil
 }
 
-// resolvePerson is findPerson that makes a customer who was not seen yet.
+// resolvePerson is findPerson that creates a missing customer.
 func (e *Offers) resolvePerson(ctx context.Context, c *core.Call, p *catalog.Project, who wire.Person, field string) (coupon.ID, error) {
 	found, err := e.findPerson(c, p, who, field)
 	if err == nil && found.ID == (coupon.ID{}) {
@@ -68,18 +67,17 @@ func (e *Offers) resolvePerson(ctx context.Context, c *core.Call, p *catalog.Pro
 	return found.ID, err
 }
 
-// UsedIsOfCodes refuses earlier uses where many codes are made alike.
+// UsedIsOfCodes is the error message for prior usage on a template for many codes.
 const UsedIsOfCodes = "can only be set on individual codes, because it records past usage"
 
-// cardSaid is what a request says of a card: what it was given first, and what is left.
+// cardSaid is a card's requested initial and remaining balance.
 type cardSaid struct {
 	first, left int64
 	said        bool
-	opens       bool // it is a card of before, with what it had left then
+	opens       bool // imported with an opening balance
 }
 
-// cardOf reads a card of which two of three are enough: what it was given, what is left, and what
-// was spent.
+// cardOf derives a card from any two of amount, balance and spent.
 func cardOf(c *core.Call, amount, balance, spent wire.Opt[int64], key, amountField, balanceField string) (card cardSaid, err error) {
 	card.said, card.opens = amount.Set || balance.Set, balance.Set || spent.Value > 0
 	card.first, card.left = amount.Value, amount.Value-spent.Value
@@ -104,12 +102,12 @@ func (s *cardSaid) fill(sp *shard.Spec, currency uint16) {
 	}
 }
 
-// originMasks are the switches for where the money of a card came from. That it was brought along
-// follows from what the card has left.
+// originMasks encode the origin of a card's balance. An imported origin follows from its opening
+// balance.
 var originMasks = map[string]shard.SpecMask{wire.OriginSold: shard.SpecGiven | shard.SpecGoodwill,
 	wire.OriginGiven: shard.SpecGiven, wire.OriginGoodwill: shard.SpecGoodwill}
 
-// originShown is the word for it; "" where nobody said anything.
+// originShown returns the origin's API name, or "" if unspecified.
 func originShown(mask shard.SpecMask) string {
 	said := mask & (shard.SpecGiven | shard.SpecGoodwill)
 	for _, name := range []string{wire.OriginSold, wire.OriginGiven, wire.OriginGoodwill} {
@@ -123,14 +121,14 @@ func originShown(mask shard.SpecMask) string {
 	return ""
 }
 
-// usesSaid is what a request says of the earlier uses of a new code.
+// usesSaid is the requested prior usage of a new code.
 type usesSaid struct {
 	Uses        int64
 	By          wire.Users
-	PerCustomer int64 // the limit that counts for the code
+	PerCustomer int64 // effective limit
 }
 
-// EarlierUses reads them, or refuses what would give uses or money back.
+// EarlierUses parses prior usage, rejecting input that would restore uses or money.
 func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) (said usesSaid, err error) {
 	r := &w.Redemption
 	var by wire.Users
@@ -173,7 +171,7 @@ func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate
 	return usesSaid{uses, by, perCustomer}, nil
 }
 
-// CompileOpening adds to a compiled code how often it was used before, and by whom.
+// CompileOpening adds prior usage, per customer if needed, to sp.
 func (e *Offers) CompileOpening(ctx context.Context, c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
 	said, err := EarlierUses(c, campaign, w, sp)
 	if err != nil || said.Uses == 0 {
@@ -184,7 +182,7 @@ func (e *Offers) CompileOpening(ctx context.Context, c *core.Call, p *catalog.Pr
 		sp.Opening = new(shard.Opening)
 	}
 	if sp.Opening.Uses = said.Uses; said.PerCustomer == 0 {
-		return nil // who it was limits nothing
+		return nil // no per-customer limit
 	}
 	by := said.By
 	for i := range by {
@@ -197,9 +195,8 @@ func (e *Offers) CompileOpening(ctx context.Context, c *core.Call, p *catalog.Pr
 	return nil
 }
 
-// leaveUses takes from a request for a discount code how often another code was used whose answer the request was made
-// of, and returns the text of that code; "" for no copy. A code of another server, or one that was deleted here, moves
-// with its uses.
+// leaveUses clears the usage of a request copied from an existing discount code, and returns that
+// code or "". A copy of a deleted or foreign code is a migration and retains its usage.
 func (e *Offers) leaveUses(ctx context.Context, c *core.Call, req **wire.VoucherCreate) (copied string) {
 	w := **req
 	if _, ours := e.core.Secret.ParseID(coupon.PrefixVoucher, w.CopyOf); !ours || !w.Redemption.IsUsed() || w.Gift != nil || w.LoyaltyCard != nil {
@@ -207,32 +204,31 @@ func (e *Offers) leaveUses(ctx context.Context, c *core.Call, req **wire.Voucher
 	}
 	_, l, err := e.FindCode(ctx, c, w.CopyOf)
 	if err != nil || l.View.Deleted {
-		return "" // it moves
+		return "" // a migration
 	}
 	w.Redemption.RedeemedQuantity, w.Redemption.RedeemedBy = wire.Opt[int64]{}, nil
 	*req = &w
 	return string(l.View.Code)
 }
 
-// usesAtFirst says with how many uses a new code begins, which may be as its maker wants it, or not.
+// usesAtFirst returns a notice about a new code's initial usage, which may be unintended.
 func usesAtFirst(v *wire.Voucher, copied string) []string {
 	used := v.Redemption.RedeemedQuantity
 	switch limit, limited := v.Redemption.Quantity.Get(); {
 	case copied != "":
 		return []string{"The code is a copy of " + copied + " and starts unused."}
-	case used == 0 || limited && used >= limit: // closedNotices has it
+	case used == 0 || limited && used >= limit: // reported by closedNotices
 		return nil
 	default:
 		return []string{"The code starts as already used " + times(used) + ", as set in redemption.redeemed_quantity. Omit that field for an unused code."}
 	}
 }
 
-// usersShownMax is of how many customers an answer says that they used a code: more would make
-// it long. Exports have coupon.CarriedCustomersMax.
+// usersShownMax bounds redeemed_by in responses. Exports use coupon.CarriedCustomersMax.
 const usersShownMax = 100
 
-// ShowPast adds what another server needs to take the code over: its holder and its users by
-// names that are known there, too.
+// ShowPast adds a code's owner and users by portable identifiers, so that another server can import
+// it.
 func (e *Offers) ShowPast(out *wire.Voucher, code *shard.CodeView, most int) {
 	if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
 		if who := e.personOf(code.Project, code.Holder); who != (wire.Person{}) {
@@ -255,8 +251,8 @@ func (e *Offers) ShowPast(out *wire.Voucher, code *shard.CodeView, most int) {
 	out.Redemption.RedeemedBy = &users
 }
 
-// personOf names a customer by the strongest name that other servers know, or else by the id. One
-// who was forgotten has none.
+// personOf returns a customer's strongest portable identifier, or else their ID. It is empty if
+// they were erased.
 func (e *Offers) personOf(project uint32, id coupon.ID) wire.Person {
 	var v shard.CustomerView
 	var c wire.Customer

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CompileSpec turns what a request says of a new code into what the shard keeps
-// beyond its campaign. p's currency stands in where none is given.
+// CompileSpec converts a new code's request to the fields that override its campaign. The currency
+// defaults to the project's.
 func (e *Offers) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate) (shard.Spec, error) {
 	var sp shard.Spec
 	if IsPromotion(campaign) {
@@ -56,7 +56,7 @@ func (e *Offers) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog
 	return sp, checkSpec(c, &sp)
 }
 
-// setBytes copies the fields that are kept as they came.
+// setBytes copies the fields that are stored verbatim.
 func setBytes(sp *shard.Spec, w *wire.VoucherCreate, category string) {
 	if len(w.Metadata) > 0 {
 		sp.Mask |= shard.SpecMetadata
@@ -72,7 +72,7 @@ func setBytes(sp *shard.Spec, w *wire.VoucherCreate, category string) {
 	}
 }
 
-// compileValue reads what the code is worth: its discount or its balance.
+// compileValue compiles the code's discount or balance.
 func (e *Offers) compileValue(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
 	kind := VoucherKind(campaign, w)
 	if campaign != nil && kind != campaign.Voucher.Type {
@@ -151,8 +151,8 @@ func (e *Offers) compileGift(c *core.Call, p *catalog.Project, campaign *catalog
 	return nil
 }
 
-// compileLimits reads how often the code may be used. Absent means once for a
-// discount and without end for a card; null means without end.
+// compileLimits compiles redemption limits; null is unlimited. Without a campaign, the default is
+// one use for a discount and unlimited for a card.
 func (e *Offers) compileLimits(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
 	limit, set := limitOf(&w.Redemption)
 	switch {
@@ -189,7 +189,7 @@ func limitOf(r *wire.RedemptionLimit) (limit int64, set bool) {
 	return 0, false
 }
 
-// findHolder finds the customer whom an id or a source id names, without creating anybody.
+// findHolder resolves an ID or source ID without creating a customer.
 func (e *Offers) findHolder(c *core.Call, p *catalog.Project, ref string) (CustomerRef, error) {
 	said := &wire.Customer{SourceID: ref}
 	if _, ok := e.core.Secret.ParseID(coupon.PrefixCustomer, ref); ok {
@@ -202,7 +202,7 @@ func (e *Offers) findHolder(c *core.Call, p *catalog.Project, ref string) (Custo
 		err = who.Missing
 	}
 	if err == nil && who.ID == (coupon.ID{}) && said.SourceID != "" && strings.HasPrefix(ref, coupon.PrefixCustomer) {
-		return CustomerRef{}, foreignHolder(c, ref) // also one of Voucherify, whose ids are longer
+		return CustomerRef{}, foreignHolder(c, ref) // includes Voucherify's longer IDs
 	}
 	return who, err
 }

@@ -11,17 +11,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Limits and discounts of a code can be changed. Clients read a code, change a field of it and
-// send all of it back: a copy from before somebody else's change would undo that one in silence.
-// So who sends updated_at or created_at sends a copy, and one that is older changes nothing that
-// decides who may redeem the code, and for what.
+// Clients send whole codes back, so a stale copy could silently undo another change. A request with
+// updated_at or created_at counts as a copy, and a stale one cannot change the terms of redemption.
 
-// decisive are the fields of an update that do. What describes the code is merged or replaced,
-// however old the copy is.
+// decisive are those terms. Descriptive fields can be updated from a copy of any age.
 const decisive = shard.Terms | shard.SpecFrom | shard.SpecUntil | shard.SpecHolder | shard.SpecHolderOnly | shard.SpecDisabled
 
-// compileTermsUpdate reads which discount and limits an update gives a code that is shown as
-// now.
+// compileTermsUpdate compiles changes to a code's discount and limits.
 func (e *Offers) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate, q *shard.Update) error {
 	if d := req.Discount; d != nil {
 		if now.Type != wire.VoucherDiscount && !has(now.Discount, d) {
@@ -48,7 +44,7 @@ func (e *Offers) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.V
 	return err
 }
 
-// EditLimits reads which limits an update changes, in the numbers of the shard.
+// EditLimits returns the limits that an update changes, in the shard's encoding.
 func EditLimits(c *core.Call, key, path string, quantity, each wire.Opt[int64], w wire.RedemptionLimitEdit) (limit, perCustomer wire.Opt[int64], err error) {
 	if n := w.Quantity; n.Set && (n.Null != quantity.Null || n.Value != quantity.Value) {
 		limit = wire.Some(n.Or(shard.Unlimited))
@@ -65,8 +61,7 @@ func EditLimits(c *core.Call, key, path string, quantity, each wire.Opt[int64], 
 	return limit, perCustomer, checkLimits(c, key, path, limit.Or(1), perCustomer.Or(0))
 }
 
-// changesOf are the fields that an update would really change: a copy has the others as they
-// are.
+// changesOf returns the fields whose values q changes.
 func changesOf(q *shard.Update, code *shard.CodeView) (changed shard.SpecMask) {
 	own := code.Mask
 	if code.Disabled {
@@ -89,7 +84,7 @@ func changesOf(q *shard.Update, code *shard.CodeView) (changed shard.SpecMask) {
 	return changed
 }
 
-// voucherTerms are what decides who may redeem a code, and for what.
+// voucherTerms are the fields that affect redemption.
 type voucherTerms struct {
 	Discount, Quantity, PerCustomer, Schedule any
 	From, Until                               wire.Time
@@ -101,7 +96,6 @@ func termsShown(v *wire.Voucher) voucherTerms {
 	return voucherTerms{v.Discount, v.Redemption.Quantity, v.Redemption.PerCustomer, v.Schedule, v.StartDate, v.ExpirationDate, v.HolderID, v.HolderOnly, v.Active}
 }
 
-// termsAfter are the terms of a code after an update of it.
 func termsAfter(now *wire.Voucher, changed shard.SpecMask, req *wire.VoucherUpdate, q *shard.Update) voucherTerms {
 	t := termsShown(now)
 	t.Schedule = *PatchedSchedule(now.Schedule, &req.ScheduleUpdate)
@@ -133,8 +127,7 @@ func termsAfter(now *wire.Voucher, changed shard.SpecMask, req *wire.VoucherUpda
 	return t
 }
 
-// guardVoucher refuses an update that would put the code back to what an older copy of it says, and
-// has the shard refuse it if somebody changes the code right now.
+// guardVoucher rejects a stale copy, and makes the shard reject concurrent changes.
 func (e *Offers) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate, q *shard.Update) (*Edit, error) {
 	changed := changesOf(q, code)
 	s := &Edit{Kind: "voucher", ID: now.ID, Updated: now.UpdatedAt, Was: termsShown(now)}
@@ -150,21 +143,20 @@ func (e *Offers) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.CodeV
 	return s, nil
 }
 
-// changesNothing reports an update that says what is so. It gives the code no new updated_at, by
-// which the caller's own copy would be outdated.
+// changesNothing reports a no-op, which must not advance updated_at and make the caller's copy
+// stale.
 func changesNothing(now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate, q *shard.Update) bool {
 	return changesOf(q, code) == 0 && !changesPIN(q) && !req.ValidationRules.Set && reflect.DeepEqual(*PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule)
 }
 
-// outdated refuses a copy that is older than the object.
 func outdated(c *core.Call, kind string, changed wire.Time) error {
 	return core.Field(c, wire.KeyOutdatedCopy, "updated_at", "is older than the last change to the "+kind+", at "+changed.String()+
 		". Fetch it again, or send only the fields to change")
 }
 
-// noticesOf says what the new limits of a code mean for what was redeemed before.
+// noticesOf describes how new limits interact with earlier redemptions.
 func noticesOf(changed shard.SpecMask, now *wire.Voucher) (out []string) {
-	if changed&shard.SpecLimit != 0 && !now.Active { // else closedNotices has it
+	if changed&shard.SpecLimit != 0 && !now.Active { // otherwise reported by closedNotices
 		out = append(out, usedUp(now)...)
 	}
 	if _, limited := now.Redemption.PerCustomer.Get(); limited && changed&shard.SpecPerCustomer != 0 && now.Redemption.RedeemedQuantity > 0 {
@@ -173,7 +165,7 @@ func noticesOf(changed shard.SpecMask, now *wire.Voucher) (out []string) {
 	return out
 }
 
-// usedUp says that a code was redeemed as often as it may be.
+// usedUp returns a notice if a code has no uses left.
 func usedUp(now *wire.Voucher) []string {
 	used := now.Redemption.RedeemedQuantity
 	if limit, limited := now.Redemption.Quantity.Get(); limited && used >= limit {
@@ -189,9 +181,9 @@ func times(n int64) string {
 	return fmt.Sprintf("%d times", n)
 }
 
-// termsThen sets back what a code gives, and how often, to what held when the record was written.
+// termsThen rewinds a code's discount and limits to the time of rec.
 func termsThen(c *catalog.Campaign, rec *shard.Record, code *shard.CodeView) {
-	if rec.Seq == 0 { // a dry run imagines the record: it is of now
+	if rec.Seq == 0 { // a dry run uses the current terms
 		return
 	}
 	changed := code.At(rec.Seq)

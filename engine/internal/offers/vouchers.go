@@ -13,8 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Vouchers lists codes in order of creation, of the project, a campaign or a
-// holder.
+// Vouchers lists the codes of a project, campaign or owner by creation time.
 func (e *Offers) Vouchers(ctx context.Context, c core.Call, q VoucherQuery) (*wire.List[wire.Voucher], error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -69,7 +68,7 @@ func (e *Offers) Vouchers(ctx context.Context, c core.Call, q VoucherQuery) (*wi
 	return out, nil
 }
 
-// listReadOut is the list of the codes that were read out, as far as the rest of the question wants them.
+// listReadOut lists the spellings of text that also match q and w.
 func (e *Offers) listReadOut(c *core.Call, v catalog.View, p *catalog.Project, text string, q *views.CodeQuery, w *wanted) (*wire.List[wire.Voucher], error) {
 	found, err := e.readOut(c, v, p, text)
 	if err != nil {
@@ -88,14 +87,13 @@ func (e *Offers) listReadOut(c *core.Call, v catalog.View, p *catalog.Project, t
 	return out, nil
 }
 
-// isAmong reports a code that a question to the views is about.
 func (e *Offers) isAmong(v catalog.View, q *views.CodeQuery, o *wire.Voucher) bool {
 	at := int64(o.CreatedAt)
 	return (q.Campaign == 0 || o.CampaignID == campaignID(v, q.Campaign)) && (q.Holder == coupon.ID{} || o.HolderID == e.CustomerID(q.Holder)) &&
 		at >= q.From && (q.Until == 0 || at < q.Until)
 }
 
-// oneWanted is the list of the code that a filter names, if the others want it as well.
+// oneWanted lists a single code if it matches w.
 func (e *Offers) oneWanted(v catalog.View, p *catalog.Project, code string, w *wanted) *wire.List[wire.Voucher] {
 	out := e.oneVoucher(v, p, code)
 	if out.Total > 0 && !w.Takes(e.encodeVoucher(nil, &out.Data[0])) {
@@ -109,8 +107,8 @@ func (e *Offers) encodeVoucher(dst []byte, o *wire.Voucher) []byte {
 	return appendStates(o.AppendJSON(dst), o.Active, o.StartDate, o.ExpirationDate, e.core.Clock.Now().UnixMilli())
 }
 
-// NarrowCodes bounds a question for codes to a campaign and to a holder; "" is no bound. False:
-// one of them names nothing, so that nothing can match.
+// NarrowCodes restricts cq to a campaign and owner, unless they are "". It returns false if nothing
+// can match.
 func (e *Offers) NarrowCodes(v catalog.View, p *catalog.Project, cq *views.CodeQuery, campaign, holder string) bool {
 	if campaign != "" {
 		found, ok := v.CampaignByRef(p.Ordinal, campaign)
@@ -129,7 +127,6 @@ func (e *Offers) NarrowCodes(v catalog.View, p *catalog.Project, cq *views.CodeQ
 	return true
 }
 
-// codeListing lets SelectPage read codes.
 func (e *Offers) codeListing(v catalog.View, p *catalog.Project, c *core.Call, cq *views.CodeQuery, w *wanted) *Listing[wire.Voucher] {
 	l := &Listing[wire.Voucher]{Shape: VoucherShape(), Cursor: CursorCodes, Wanted: w, named: e.codesByText(c, v, p, *cq)}
 	l.Encode = func(dst []byte, o *wire.Voucher) ([]byte, error) { return e.encodeVoucher(dst, o), nil }
@@ -150,8 +147,7 @@ func (e *Offers) codeListing(v catalog.View, p *catalog.Project, c *core.Call, c
 	return l
 }
 
-// appendStates adds to the JSON of an object in which states it is. The first is its field
-// active, as answers have it.
+// appendStates adds stateMember to an object's JSON. Its first element is the value of active.
 func appendStates(object []byte, active bool, start, end wire.Time, now int64, more ...string) []byte {
 	states := append(more, "disabled")
 	if active {
@@ -200,7 +196,7 @@ func (e *Offers) CampaignSummary(ctx context.Context, c core.Call, ref string) (
 	if err != nil {
 		return nil, ViewError(&c, err)
 	}
-	var held, credits, spent int64 // of now: no record says that something is reserved
+	var held, credits, spent int64 // from the shards, since reservations have no records
 	for _, g := range e.core.Shards {
 		info, _ := g.State.Campaign(campaign.Ordinal)
 		held, credits, spent = held+info.ReservedUses, credits+info.ReservedCredits, spent+info.Credits-info.CreditsBack

@@ -10,10 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a customer's own page says of the offer that was just tried, without an order.
+// This file describes an offer, evaluated without an order, for the customer portal.
 
-// RefusalOfAnyOrder is why a till would refuse her code whatever she buys; nil if it would not. What lasts is told
-// before what passes: she would come back on Monday with a code that is used up.
+// RefusalOfAnyOrder returns why the code would be declined for every order, or nil. Permanent
+// reasons take precedence, so that a customer does not wait for an exhausted code.
 func (ev *Evaluation) RefusalOfAnyOrder() *wire.Error {
 	p := &ev.Parts[0]
 	found := p.facts.Evaluated
@@ -24,21 +24,22 @@ func (ev *Evaluation) RefusalOfAnyOrder() *wire.Error {
 	if p.broken.refusal == coupon.CustomerRules {
 		lasting = coupon.CustomerRules
 	}
-	// Without a rule, RedemptionRules asks for what a checkout says: what points are spent on, or her device.
+	// Without a rule, RedemptionRules only lacks checkout input, such as a reward or device.
 	if refusal := ev.refusalWith(p, lasting); refusal != nil || found == coupon.RedemptionRules && p.broken.refusal == coupon.OK {
 		return refusal
 	}
 	return ev.refusalWith(p, found)
 }
 
-// refusalWith asks the checks of the shard about the smallest use: one that costs nothing fits into a budget that is spent.
+// refusalWith runs the shard's checks for a minimal nonzero use, since a free one would fit an
+// exhausted budget.
 func (ev *Evaluation) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error {
 	facts, least := p.facts, p.use
 	facts.Evaluated = evaluated
 	if ev.supposeCost(p, &least); p.Look.View.IsGift {
 		least.Gift = 1
 	} else {
-		least.Applied = max(least.Applied, 1) // points pay, too
+		least.Applied = max(least.Applied, 1) // includes paying with points
 	}
 	if p.check, p.take = shard.ExaminePart(&p.Look.View, &facts, &least, p.found, nil); !p.check.Refuses {
 		return nil
@@ -46,8 +47,8 @@ func (ev *Evaluation) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error
 	return ev.refusalOf(p, &p.check)
 }
 
-// UnmetForShopper is what stands behind a refusal of the offer, where rules or limits do. It is all of that: a refusal tells the
-// first, which may be one that an order would mend.
+// UnmetForShopper lists all rules and limits behind a decline. The decline itself has only the
+// first, which an order might satisfy.
 func (ev *Evaluation) UnmetForShopper(refusal *wire.Error) *[]wire.UnmetCondition {
 	if all := ev.unmet(refusal); len(all) > 0 {
 		return &all
@@ -77,13 +78,13 @@ func (ev *Evaluation) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
 			all = append(all, spent)
 		}
 	}
-	if early { // today's hours and limits say nothing of its first day
+	if early { // current hours and periods are irrelevant before the start
 		all = slices.DeleteFunc(all, func(u wire.UnmetCondition) bool { return u.Kind == wire.UnmetTime || u.LimitPeriod != "" })
 	}
 	for i := range all {
 		switch one := &all[i]; {
 		case one.LimitPeriod != "":
-			within, _ := promo.Period(one.LimitPeriod).At(ev.Now, ev.zoneOf(p.campaign)) // a limit has no other period
+			within, _ := promo.Period(one.LimitPeriod).At(ev.Now, ev.zoneOf(p.campaign)) // the period is always valid
 			at, _ := ev.opensByRules(p, within.Until)
 			one.Until = wire.Time(at)
 		case one.Kind == wire.UnmetTime:
@@ -96,7 +97,7 @@ func (ev *Evaluation) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
 	return all
 }
 
-// readableRules are the validation rules of a code, each with the request that it is asked.
+// readableRules yields a code's compiled rules with their requests.
 func (ev *Evaluation) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *promo.Rules] {
 	return func(yield func(*promo.RuleRequest, *promo.Rules) bool) {
 		for i := range p.rules {
@@ -109,7 +110,8 @@ func (ev *Evaluation) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *prom
 	}
 }
 
-// asksMore reports a rule of which her page has no words. The end that a rule sets is not shown as that of a loyalty card.
+// asksMore reports whether a rule has conditions that the portal cannot describe, such as an end
+// date on a loyalty card.
 func (ev *Evaluation) asksMore(p *part) bool {
 	for q, rules := range ev.readableRules(p) {
 		if rules.AsksMore(q) {
@@ -119,7 +121,7 @@ func (ev *Evaluation) asksMore(p *part) bool {
 	return p.Look.View.InPoints() && ev.EndForShopper(0) != 0
 }
 
-// opensByRules is nextOpen with the times that rules name.
+// opensByRules is nextOpen including the rules' time conditions.
 func (ev *Evaluation) opensByRules(p *part, from int64) (at int64, never bool) {
 	for range opensStepsMax {
 		if from >= min(p.facts.CampaignUntil, p.Look.View.Until) {
@@ -139,7 +141,7 @@ func (ev *Evaluation) opensByRules(p *part, from int64) (at int64, never bool) {
 	return 0, false
 }
 
-// TimesForShopper are the days and hours of the offer; nil where it is open at all of them.
+// TimesForShopper returns the offer's days and hours, or nil if it is always open.
 func (ev *Evaluation) TimesForShopper() *wire.WalletTimes {
 	p := &ev.Parts[0]
 	out := &wire.WalletTimes{TimeZone: ev.zoneOf(p.campaign).String()}
@@ -162,7 +164,7 @@ func (ev *Evaluation) TimesForShopper() *wire.WalletTimes {
 	return out
 }
 
-// EndForShopper is an end of the offer, or the earlier one that a rule on the date sets. 0 is none.
+// EndForShopper returns end or an earlier date set by a rule; 0 means none.
 func (ev *Evaluation) EndForShopper(end wire.Time) wire.Time {
 	for q, rules := range ev.readableRules(&ev.Parts[0]) {
 		if _, until := rules.Times(q.Zone); until != coupon.ForEver && (end == 0 || wire.Time(until) < end) {
@@ -172,7 +174,7 @@ func (ev *Evaluation) EndForShopper(end wire.Time) wire.Time {
 	return end
 }
 
-// UsesLeft is how often the customer can still use the code, by the limits of her own that do not begin again.
+// UsesLeft returns the customer's remaining uses under per-code and per-customer lifetime limits.
 func (ev *Evaluation) UsesLeft() (left wire.Opt[int64]) {
 	p := &ev.Parts[0]
 	within := func(most, used int64) { left = wire.Some(max(0, min(most-used, left.Or(most)))) }
@@ -192,7 +194,7 @@ func (ev *Evaluation) UsesLeft() (left wire.Opt[int64]) {
 	return left
 }
 
-// ReservedUntil is when the last reservation of a code ends; 0 where it has none.
+// ReservedUntil returns when a code's last reservation expires, or 0.
 func (e *Offers) ReservedUntil(code *shard.CodeView) (until int64) {
 	if code.Reserved == 0 && code.ReservedBalance == 0 {
 		return 0

@@ -6,16 +6,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a customer's own page says of limits before they are reached.
+// This file describes limits for the customer portal.
 
-// limitsForShopper are the limits of a code's campaign and of its rules. untold: one more cannot be put into words.
+// limitsForShopper returns the campaign's and rules' limits, and whether others cannot be
+// described.
 func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, untold bool) {
 	v := &p.Look.View
 	add := func(l wire.TermsLimit) {
 		switch {
 		case l.Measure == wire.MeasureGiftAmount && v.InPoints():
 			untold = true
-		case l.Measure == wire.MeasureGiftAmount && !v.IsGift, l.Measure == wire.MeasureDiscountAmount && v.IsGift && !v.InPoints(): // it takes nothing of these
+		// not consumed by this code
+		case l.Measure == wire.MeasureGiftAmount && !v.IsGift, l.Measure == wire.MeasureDiscountAmount && v.IsGift && !v.InPoints():
 		case !slices.Contains(all, l):
 			all = append(all, l)
 		}
@@ -25,7 +27,7 @@ func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, untold b
 			add(p.limitForShopper(i, l.Most))
 		}
 	}
-	for _, l := range p.limitsOf(true) { // the page knows neither her device nor where she will pay
+	for _, l := range p.limitsOf(true) { // the portal has no device or store
 		if untold = untold || l.Scope == wire.ScopePerIdentifier; l.Scope == wire.ScopePerBranch {
 			add(wire.TermsLimit{Scope: l.Scope, Measure: l.Measure, Period: l.Period})
 		}
@@ -45,7 +47,7 @@ func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, untold b
 	return all, untold
 }
 
-// limitForShopper is one of the limits that a code counts on, with the number that the campaign or a rule gives it.
+// limitForShopper renders one limit with the maximum set by its campaign or rule.
 func (p *part) limitForShopper(at int, most int64) wire.TermsLimit {
 	l := p.limits[at]
 	out := wire.TermsLimit{Scope: l.Scope, Measure: l.Measure, Period: l.Period}
@@ -61,7 +63,7 @@ func (p *part) limitForShopper(at int, most int64) wire.TermsLimit {
 	return out
 }
 
-// spentForGood are the limits that are reached and do not begin again. A refusal for something that passes would hide them.
+// spentForGood lists exhausted lifetime limits, which a temporary decline would hide.
 func (ev *Evaluation) spentForGood(p *part) (all []wire.UnmetCondition) {
 	limits, _ := ev.limitsForShopper(p)
 	for _, l := range limits {

@@ -4,7 +4,7 @@ import (
 	"context"
 )
 
-// Lead is the work of the node that leads.
+// Lead returns the background tasks that run on the leader.
 func (e *Offers) Lead() []func(context.Context) {
 	return []func(context.Context){e.runGiveBacks, e.runAudit, e.runHolders}
 }

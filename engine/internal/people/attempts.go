@@ -16,29 +16,26 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// Somebody who tries keys or codes gets an answer each time, and an operator would see
-// nothing of it among all other requests. So each attempt is counted, and once a minute
-// the log says how many there were, and by whom.
+// Failed attempts with keys and codes are counted and logged once a minute, with their sources, so
+// that operators notice them.
 
 const (
-	// attemptsEvery is how often the log tells of attempts: often enough to act, and no
-	// way to fill a disk.
+	// attemptsEvery is the logging interval, which bounds log volume.
 	attemptsEvery = time.Minute
-	// attemptersMax is how many are told apart in a minute; the others count in the sum.
+	// attemptersMax bounds the sources tracked per interval; others count only in the total.
 	attemptersMax = 1000
-	// attemptersShown is how many a line names, those with most attempts first.
+	// attemptersShown is the number of top sources per log line.
 	attemptersShown = 5
-	// attempterBytesMax is what a line shows of an app id that somebody made up.
+	// attempterBytesMax truncates source names.
 	attempterBytesMax = 64
 )
 
-// attempts of one node.
 type attempts struct {
 	unauthorized, forbidden, unknownCodes attempt
 	Keys                                  guessers
 }
 
-// attempt counts one kind of them.
+// attempt counts one kind of failed attempt.
 type attempt struct {
 	total prometheus.Counter
 
@@ -64,7 +61,6 @@ func newAttempts(reg prometheus.Registerer) *attempts {
 	}
 }
 
-// note counts an attempt of who is named.
 func (a *attempt) note(name string) {
 	a.total.Inc()
 	name = name[:min(len(name), attempterBytesMax)]
@@ -76,7 +72,7 @@ func (a *attempt) note(name string) {
 	}
 }
 
-// take returns what was counted since the last time, and begins anew.
+// take returns and resets the count and the top sources.
 func (a *attempt) take() (count uint64, most string) {
 	a.mu.Lock()
 	count, by := a.count, a.by
@@ -97,7 +93,7 @@ func (a *attempt) take() (count uint64, most string) {
 	return count, strings.Join(said, ", ")
 }
 
-// say tells the log what was counted. An empty name is a request that had no app id.
+// say logs and resets the counts. An empty name means no app ID.
 func (a *attempts) say(log *slog.Logger) {
 	if n, by := a.unauthorized.take(); n > 0 {
 		log.Warn("rejected requests without valid credentials", "count", n, "app_ids", by)
@@ -110,7 +106,7 @@ func (a *attempts) say(log *slog.Logger) {
 	}
 }
 
-// tellAttempts says it once a minute, and what is left at the end.
+// tellAttempts logs the counts every minute and on shutdown.
 func (e *People) tellAttempts(ctx context.Context) {
 	t := time.NewTicker(attemptsEvery)
 	defer t.Stop()
@@ -125,12 +121,11 @@ func (e *People) tellAttempts(ctx context.Context) {
 	}
 }
 
-// unknownAppID stands for all app ids that no key has.
+// unknownAppID replaces app IDs that match no key.
 const unknownAppID = "unknown"
 
-// Denied is told of a request that was refused before the engine saw it, since appID and
-// what came with it open nothing, or with a caller since its role does not suffice. It
-// does not keep appID.
+// Denied counts a request rejected before it reached the engine: unauthorized if caller is zero,
+// otherwise forbidden. It does not retain appID.
 func (e *People) Denied(appID []byte, caller core.Caller) {
 	if caller == (core.Caller{}) {
 		e.Attempts.unauthorized.note(e.knownAppID(appID))
@@ -139,7 +134,8 @@ func (e *People) Denied(appID []byte, caller core.Caller) {
 	e.Attempts.forbidden.note(e.keyName(caller))
 }
 
-// knownAppID is what the log may say of an app id: people swap the two headers, and then it is a secret.
+// knownAppID returns an app ID that is safe to log. An unknown one may be a secret sent in the
+// wrong header.
 func (e *People) knownAppID(appID []byte) string {
 	if k, ok := e.core.Catalog.View().KeyByAppID(appID); ok {
 		return k.AppID
@@ -150,15 +146,14 @@ func (e *People) knownAppID(appID []byte) string {
 	return unknownAppID
 }
 
-// RedemptionRefused counts a redemption that was refused with an error key before the
-// engine saw it.
+// RedemptionRefused counts, by error key, a redemption rejected before it reached the engine.
 func (e *People) RedemptionRefused(key string) {
 	if c := e.offers.Metrics.ByKey[key]; c != nil {
 		c.Inc()
 	}
 }
 
-// UnknownCode notes that a caller asked for a code which does not exist.
+// UnknownCode counts a request for a nonexistent code.
 func (e *People) UnknownCode(c *core.Call) {
 	key := e.keyName(c.Caller)
 	e.Attempts.unknownCodes.note(key)
@@ -172,7 +167,7 @@ func (e *People) keyName(c core.Caller) string {
 	return "" // the embedding program
 }
 
-// guessers counts unknown codes by the id of the server key.
+// guessers counts unknown codes by API key ID.
 type guessers struct {
 	mu sync.Mutex
 	by map[string]uint64 // guarded by mu; at most attemptersMax
@@ -189,7 +184,7 @@ func (g *guessers) note(key string) {
 	}
 }
 
-// Most returns the keys with most of them; one without a name if there is none.
+// Most returns the keys with the highest counts, or one unnamed entry if there are none.
 func (g *guessers) Most() map[string]uint64 {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -204,5 +199,5 @@ func (g *guessers) Most() map[string]uint64 {
 	return out
 }
 
-// ShownMost bounds the series of single keys and campaigns.
+// ShownMost bounds the per-key and per-campaign metric series.
 const ShownMost = 20

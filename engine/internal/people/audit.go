@@ -13,14 +13,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The audit log is the journal of the catalog, which every command that changes something there writes in the same
-// moment. What shards change, and people care about, is noted there right behind the change.
+// The audit log is the catalog's journal, written atomically with each catalog change. Notable
+// shard changes are appended just after they commit.
 
-// AuditQuery says which entries are wanted. Empty fields filter nothing.
+// AuditQuery filters the audit log. Empty fields match everything.
 type AuditQuery struct {
-	By            string // the name or e-mail address of a member, the name of a key, or a part of one
-	Event         string // or its first word, as campaign
-	Resource      string // the id of an object
+	By            string // substring of a member's name or email, or of a key's name
+	Event         string // event or its first segment, such as campaign
+	Resource      string // object ID
 	After, Before wire.Time
 	Cursor        string
 	Limit         int
@@ -29,7 +29,7 @@ type AuditQuery struct {
 	Readable bool
 }
 
-// Audit lists who has changed what, the newest first. Some roles see what they have done themselves.
+// Audit lists audit entries, newest first. Some roles see only their own.
 func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -74,7 +74,7 @@ func (q *AuditQuery) wants(r *catalog.Record) bool {
 		(q.After == 0 || at >= q.After) && (q.Before == 0 || at < q.Before)
 }
 
-// madeBy tells the records of whoever has a text in her address, or in her name of today.
+// madeBy matches records whose actor's email or current name contains text.
 func (e *People) madeBy(v catalog.View, text string) func(*catalog.Record) bool {
 	text = strings.ToLower(strings.TrimSpace(text))
 	return func(r *catalog.Record) bool {
@@ -102,7 +102,7 @@ func (e *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry 
 	if json.Unmarshal(r.Summary, &said) == nil {
 		out.ResourceName = said.Name
 	}
-	if out.ResourceName == "" { // a note has it among its fields
+	if out.ResourceName == "" { // notes store the name among their changes
 		out.ResourceName = nameIn(r.Changes)
 	}
 	if name, ok := e.nameOfObject(v, r); ok && (out.ResourceName == "" || !strings.HasPrefix(r.Kind, "voucher.")) {
@@ -124,10 +124,10 @@ func nameIn(changes []catalog.Change) (name string) {
 	return ""
 }
 
-// auditLinesMax keeps an answer far below what an operator's client reads.
+// auditLinesMax keeps a response well below the ops client's size limit.
 const auditLinesMax = 200
 
-// AuditRecords returns entries behind a number as they are chained, for who keeps them elsewhere.
+// AuditRecords returns the chained records after a sequence number, for external archiving.
 func (e *People) AuditRecords(ctx context.Context, after uint64) (lines [][]byte, err error) {
 	c := e.offers.Default()
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {

@@ -14,9 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The audit log names things by their ids. Who reads it gets the names that they have today.
+// The audit log stores IDs, which are resolved to current names on read.
 
-// nameOfObject is false where the name in the record is as good as any.
+// nameOfObject returns false if the name in the record should be used.
 func (e *People) nameOfObject(v catalog.View, r *catalog.Record) (string, bool) {
 	switch area, _, _ := strings.Cut(r.Kind, "."); area {
 	case requestKind.Name: // its key is a hash
@@ -55,7 +55,7 @@ func (e *People) nameOfObject(v catalog.View, r *catalog.Record) (string, bool) 
 	return "", false
 }
 
-// whoseSession is the address of who has signed in. The record of its end has who ended it, which may be somebody else.
+// whoseSession returns the email of a session's owner, who may not be the actor that ended it.
 func whoseSession(v catalog.View, r *catalog.Record) (address string) {
 	v.JournalBefore(r.Seq+1, func(earlier *catalog.Record) bool {
 		if earlier.Object == r.Object && earlier.Kind == "staff_session.created" {
@@ -66,14 +66,14 @@ func whoseSession(v catalog.View, r *catalog.Record) (address string) {
 	return address
 }
 
-// whyChanged has the cause and the reason of a change of a balance.
+// whyChanged returns the cause and reason of a balance change.
 func (e *People) whyChanged(r *catalog.Record) (why []wire.AuditChange) {
 	var said struct{ Of string }
 	if r.Kind != "voucher.balance_changed" || json.Unmarshal(r.Summary, &said) != nil {
 		return nil
 	}
 	cause, reason, err := e.offers.WhyChanged(said.Of)
-	if err != nil { // the entry is right without it
+	if err != nil { // the reason is optional
 		e.core.Log.Warn("failed to read the reason for a balance change in the audit log", "error", err)
 	}
 	for _, one := range [...][2]string{{"cause", cause}, {"reason", reason}} {
@@ -84,7 +84,7 @@ func (e *People) whyChanged(r *catalog.Record) (why []wire.AuditChange) {
 	return why
 }
 
-// codeOfRecord finds none for a record that is about something else.
+// codeOfRecord returns an empty view if the record is not about a code.
 func (e *People) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeView {
 	var l shard.Look
 	if id, ok := e.core.Secret.ParseID(coupon.PrefixVoucher, r.Object); ok && v.Project(r.Project) != nil {
@@ -95,15 +95,15 @@ func (e *People) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeView
 	return &l.View
 }
 
-// namedFields have ids of other objects.
+// namedFields contain IDs of other objects.
 var namedFields = [...]string{"branch_id", "branch_ids", "member_ids", "key_ids", "key_id", "campaigns", "rule", "tiers", "product", "sku", "category", "id",
 	"exclusive_categories", "joint_categories"}
 
-// namedKinds are the documents that other objects name.
+// namedKinds are the document kinds that other objects reference.
 var namedKinds = [...]catalog.DocumentKind{catalog.DocumentBranch, catalog.DocumentTill, catalog.DocumentProduct, catalog.DocumentSKU,
 	catalog.DocumentCollection, catalog.DocumentSegment, catalog.DocumentCategory, catalog.DocumentTier}
 
-// nameOfID is the id itself for what is gone.
+// nameOfID falls back to the ID for deleted objects.
 func (e *People) nameOfID(v catalog.View, project uint32, id string) string {
 	for _, kind := range namedKinds {
 		var body struct{ Name string }
@@ -126,8 +126,8 @@ func (e *People) nameOfID(v catalog.View, project uint32, id string) string {
 	return id
 }
 
-// shownOnly are the fields that tell people something, of objects that note much for themselves. What a request has released has
-// entries of its own.
+// shownOnly lists the visible fields of objects that are mostly bookkeeping. Approved changes have
+// their own entries.
 var shownOnly = map[string][]string{"request": {"status", "reason", "answer"}, "export": nil, "kept_codes": nil, "members": nil, "referee": nil,
 	"import_answer": nil, "former_collection": nil, "node": nil}
 
@@ -137,14 +137,14 @@ func isShown(r *catalog.Record, field string) bool {
 	return !ok || slices.Contains(only, field)
 }
 
-// onlyCounts reports a record that only keeps count: of how far an export is, of the language of a member's console, or of what
-// she has given today, which the card's record says.
+// onlyCounts reports whether a record only tracks export progress, a console language or a daily
+// goodwill total.
 func onlyCounts(r *catalog.Record) bool {
 	return r.Kind == "export.updated" || r.Kind == "staff_member.updated" && len(r.Changes) > 0 &&
 		!slices.ContainsFunc(r.Changes, func(c catalog.Change) bool { return c.Field != "language" && !strings.HasPrefix(c.Field, "goodwill") })
 }
 
-// release is a request that was carried out between two instants.
+// release is an approved request, applied between its decision and until.
 type release struct {
 	body  *requestBody
 	until int64
@@ -153,7 +153,7 @@ type release struct {
 
 type releasers []release
 
-// releasers are those of the requests that are still listed.
+// releasers returns the completed approval requests that are still retained.
 func (e *People) releasers(c *core.Call) (all releasers) {
 	e.eachRequest(c.Caller.Project, func(d *catalog.Document, body *requestBody) {
 		if by, err := json.Marshal(e.named(c, body.Decider).Name); err == nil && body.Status == wire.RequestDone {
@@ -163,7 +163,7 @@ func (e *People) releasers(c *core.Call) (all releasers) {
 	return all
 }
 
-// of says who has released the change of a record, if anybody has.
+// of returns the approver of a record's change, if any.
 func (all releasers) of(r *catalog.Record) []wire.AuditChange {
 	for _, one := range all {
 		if b := one.body; b.Asker == r.Actor && b.DecidedAt <= r.Stamp && r.Stamp <= one.until && (r.Object == b.Need.About.ID || r.Object == b.Result) {

@@ -17,11 +17,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The audit log keeps the fields of an object as the catalog has them: a discount in bytes, a time in milliseconds, a rule by its
-// number. Who reads it gets the words of the API, one value a line, and money with its currency. Entries stay as they were
-// written, since each is chained to the next.
+// Audit records store fields in catalog form and cannot be rewritten, since they are chained. On
+// read they are flattened to one value per line, with API names and currencies.
 
-// shownChanges are the changes of an entry for people.
+// shownChanges formats a record's changes for display.
 func (e *People) shownChanges(v catalog.View, r *catalog.Record) []wire.AuditChange {
 	out := []wire.AuditChange{}
 	before, after := e.auditSide(v, r), e.auditSide(v, r)
@@ -30,7 +29,7 @@ func (e *People) shownChanges(v catalog.View, r *catalog.Record) []wire.AuditCha
 		if !isShown(r, c.Field) {
 			continue
 		}
-		if c.Before == nil && c.After == nil { // of a customer, whose values nobody keeps
+		if c.Before == nil && c.After == nil { // customer values are not stored
 			out = append(out, wire.AuditChange{Field: c.Field})
 			continue
 		}
@@ -63,18 +62,18 @@ func orFalse(value json.RawMessage) json.RawMessage {
 	return value
 }
 
-// auditValue is a text, a number, or true or false.
+// auditValue is a string, number or boolean.
 type auditValue struct {
 	text     json.RawMessage
-	currency string // of money, in minor units
+	currency string // set for amounts, in minor units
 }
 
 // auditSide is an object before a change, or after it.
 type auditSide struct {
 	v        catalog.View
-	p        *catalog.Project // nil: it is about the whole server
-	currency string           // of money that does not say one
-	isPoints bool             // what a card holds
+	p        *catalog.Project // nil for server-wide records
+	currency string           // default for amounts
+	isPoints bool             // balances are in points
 	nameOf   func(id string) string
 	values   map[string]auditValue
 }
@@ -103,7 +102,6 @@ func (s *auditSide) useCurrency(currency string) {
 	}
 }
 
-// read takes a field apart.
 func (s *auditSide) read(field string, text json.RawMessage) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
@@ -111,14 +109,15 @@ func (s *auditSide) read(field string, text json.RawMessage) {
 	if len(text) == 0 || d.Decode(&value) != nil {
 		return
 	}
-	if card, currency, ok := strings.Cut(field, "."); ok && card == offers.BalanceField { // as noteEnded has it
+	// format written by noteEnded
+	if card, currency, ok := strings.Cut(field, "."); ok && card == offers.BalanceField {
 		s.put(card, value, currency)
 		return
 	}
 	s.put(field, value, "")
 }
 
-// put adds a value, or the members of one. currency is that of money.
+// put adds a value, flattening objects and lists. currency is set for amounts.
 func (s *auditSide) put(path string, value any, currency string) {
 	name := path[strings.LastIndexByte(path, '.')+1:]
 	if slices.Contains(auditHidden[:], name) {
@@ -139,7 +138,7 @@ func (s *auditSide) put(path string, value any, currency string) {
 	case string:
 		switch {
 		case value == "" || name == "discount" && s.putDiscount(path, value):
-		case path == "code": // some read the log who see no codes
+		case path == "code": // some readers may not see codes
 			s.keep(path, "…"+refusals.TailOf(value), "")
 		default:
 			s.keep(path, s.word(name, value), "")
@@ -147,7 +146,7 @@ func (s *auditSide) put(path string, value any, currency string) {
 	}
 }
 
-// word is a text of a field, or the name of what it is the id of.
+// word resolves text to a name if field contains IDs.
 func (s *auditSide) word(field, text string) string {
 	if slices.Contains(namedFields[:], field) {
 		return s.nameOf(text)
@@ -155,7 +154,7 @@ func (s *auditSide) word(field, text string) string {
 	return text
 }
 
-// auditHidden are what the catalog notes for itself.
+// auditHidden lists internal catalog fields.
 var auditHidden = [...]string{"birth", "terms", "former", "code_version", "class", "deleted", "account", "given", "vouchers_count",
 	"generation", "shares_schema", "effect_unsaid", "error_at"}
 
@@ -176,7 +175,7 @@ func (s *auditSide) putMembers(path string, members map[string]any) {
 	}
 }
 
-// putWithin hands the currency of a rule down to its figures.
+// putWithin propagates a rule's currency to its operands.
 func (s *auditSide) putWithin(path string, value any, currency string) {
 	if members, ok := value.(map[string]any); ok && currency != "" {
 		for name, one := range members {
@@ -220,7 +219,7 @@ func numbered(path string, i, of int) string {
 	return fmt.Sprintf("%s.%d", path, i+1)
 }
 
-// putLimit has a limit under what it counts, and for how long.
+// putLimit adds a limit under a path built from its scope, period and measure.
 func (s *auditSide) putLimit(path string, limit map[string]any) {
 	for _, word := range []string{"scope", "identifier", "period", "measure"} {
 		if text, _ := limit[word].(string); text != "" {
@@ -246,7 +245,7 @@ func (s *auditSide) ruleName(ordinal any) string {
 	return rule.Name
 }
 
-// auditTimes are milliseconds in the catalog, and have another name in the API.
+// auditTimes maps millisecond timestamp fields to their API names.
 var auditTimes = map[string]string{"start": "start_date", "end": "expiration_date", "expires": "expires_at", "revoked": "revoked_at", "until": "until", "ends": "ends",
 	"created": "created_at", "assigned": "assigned_at", "updated": "updated_at", "asked": "asked_at"}
 
@@ -260,7 +259,7 @@ func (s *auditSide) putNumber(path, name string, number json.Number, currency st
 		if n != 0 {
 			s.keep(above+shown, coupon.FormatInstant(n), "")
 		}
-	case above == "releases.": // the catalog has the first number that needs one
+	case above == "releases.": // the catalog stores the lowest value that requires approval
 		if name != "codes_from" {
 			currency = s.currency
 		}
@@ -280,7 +279,7 @@ func (s *auditSide) putNumber(path, name string, number json.Number, currency st
 	}
 }
 
-// isMoneyWord tells money by the last word of its name.
+// isMoneyWord recognizes monetary fields by suffix.
 func isMoneyWord(name string) bool {
 	for _, word := range [...]string{"amount", "amount_off", "amount_limit", "price", "goodwill_a_day", "card_sales_a_day", offers.BalanceField} {
 		if strings.HasSuffix(name, word) {
@@ -290,7 +289,7 @@ func isMoneyWord(name string) bool {
 	return false
 }
 
-// putDiscount has a discount as the API shows it.
+// putDiscount adds an encoded discount in its API form.
 func (s *auditSide) putDiscount(path, text string) bool {
 	stored, err := base64.StdEncoding.DecodeString(text)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/staff"
 )
 
-// Authenticate finds who an app id and token belong to. It does not allocate.
+// Authenticate returns the caller for an app ID and token. It does not allocate.
 func (e *People) Authenticate(appID, token []byte) (core.Caller, bool) {
 	return e.authenticate(appID, token, catalog.ServerKey)
 }
@@ -28,11 +28,10 @@ func (e *People) authenticate(appID, token []byte, class catalog.KeyClass) (core
 	return caller, ok
 }
 
-// keyWait is how long a key that nobody knows here is looked for in the cluster: another node may
-// have made it a moment ago.
+// keyWait bounds the wait for an unknown key, which another node may have just created.
 const keyWait = 250 * time.Millisecond
 
-// heardMore is KnowsMore for who has no context.
+// heardMore calls KnowsMore with a timeout of keyWait.
 func (e *People) heardMore(v catalog.View) bool {
 	if e.core.IsAlone() {
 		return false
@@ -42,17 +41,16 @@ func (e *People) heardMore(v catalog.View) bool {
 	return e.core.KnowsMore(ctx, v)
 }
 
-// AuthenticateManagement finds who the id and the token of a management key belong to.
+// AuthenticateManagement returns the caller for a management key.
 func (e *People) AuthenticateManagement(id, token []byte) (core.Caller, bool) {
 	return e.authenticate(id, token, catalog.ManagementKey)
 }
 
-// opens finds who a key stands for in a state of the catalog.
 func (e *People) opens(v catalog.View, appID, token []byte, class catalog.KeyClass) (core.Caller, bool) {
 	digest := catalog.Digest256(sha256.Sum256(token))
 	k, ok := v.KeyByAppID(appID)
 	if !ok {
-		// The same work for an app id that does not exist.
+		// Do the same work for unknown app IDs, to avoid a timing leak.
 		var none catalog.Key
 		none.Accepts(&digest, v.Time())
 		return core.Caller{}, false
@@ -63,7 +61,7 @@ func (e *People) opens(v catalog.View, appID, token []byte, class catalog.KeyCla
 	return e.caller(v, k, &digest, class)
 }
 
-// caller is who a key stands for. A key of one class never passes for one of another.
+// caller returns the caller for k, which must be of the given class.
 func (e *People) caller(v catalog.View, k *catalog.Key, token *catalog.Digest256, class catalog.KeyClass) (core.Caller, bool) {
 	p := v.Project(k.Project)
 	if p == nil || !p.Active || k.Class != class {
@@ -81,8 +79,8 @@ func (e *People) caller(v catalog.View, k *catalog.Key, token *catalog.Digest256
 	return caller, true
 }
 
-// ActsAs returns who has the rights of an access key of a project, by its id, while it is in force. Nobody has shown its
-// token, and nothing comes from a network: the server itself does what the project has told it.
+// ActsAs returns a caller with the permissions of an active API key, for work the server does on
+// the project's behalf. Token and network checks do not apply.
 func (e *People) ActsAs(project uint32, key string) (core.Caller, bool) {
 	v := e.core.Catalog.View()
 	k, ok := v.KeyByID(key)
@@ -100,7 +98,7 @@ func (e *People) ActsAs(project uint32, key string) (core.Caller, bool) {
 
 func limitsOf(k *catalog.Key) staff.Limits { return staff.KeyLimits(tableRole(k.Role), k.Scopes) }
 
-// tableRole is the role of a key in the table of rights; 0 for one that is not there.
+// tableRole maps a key role to its role in the permission table, or 0.
 func tableRole(role string) staff.Role {
 	switch role {
 	case core.RoleCheckout:
@@ -111,7 +109,7 @@ func tableRole(role string) staff.Role {
 	return 0
 }
 
-// OpensFrom reports whether the key of a caller that is Bound opens from an address.
+// OpensFrom reports whether a Bound caller's key may be used from addr.
 func (e *People) OpensFrom(c core.Caller, addr netip.Addr) bool {
 	k := e.core.Catalog.View().Key(c.Key)
 	if k == nil {
@@ -125,8 +123,8 @@ func (e *People) OpensFrom(c core.Caller, addr netip.Addr) bool {
 	return len(k.Networks) == 0
 }
 
-// MayDeny returns an error where a key that nobody knows here may be good all the same: this node does
-// not hear what others have made. It is asked after Authenticate, which has looked for news.
+// MayDeny returns an error if this node's catalog may be too stale to reject an unknown key. Call
+// it after Authenticate, which tries to catch up.
 func (e *People) MayDeny() error {
 	if p := e.core.Proof; p != nil && time.Since(p.Began)-time.Duration(p.At.Load()) > 2*keyWait {
 		return e.core.HearsNothing(new(core.Call))

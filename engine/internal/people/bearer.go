@@ -13,18 +13,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Bearer tokens of /oauth/token are not stored: a token is what it says, signed with a
-// key of the cluster, so that any node can check one. The SHA-256 of the secret that it
-// was given for is signed as well and not sent: a token ends when that secret does, and
-// lives on when only another secret of the same key ends.
+// Bearer tokens from /oauth/token are stateless and signed with a cluster key, so any node can
+// verify them. The signature also covers the SHA-256 of the issuing secret, which is not sent, so a
+// token is revoked with that secret but not with the key's other one.
 //
 //	key ordinal u32 | expiry i64 | HMAC-SHA-256 32 bytes
 //
-// Tokens of v1.0.0 were signed with the cluster's secret and ended with every change
-// of their key. They are accepted for as long as one lasts after the first start of a
-// version that signs otherwise:
+// v1.0.0 tokens were signed with the cluster secret and invalidated by any change to their key.
+// They are accepted for one token lifetime after the first start of a newer version:
 //
-//	key ordinal u32 | version of the key u64 | expiry i64 | HMAC-SHA-256 32 bytes
+//	key ordinal u32 | key version u64 | expiry i64 | HMAC-SHA-256 32 bytes
 
 const (
 	bearerPrefix = "sat_"
@@ -55,7 +53,7 @@ func (e *People) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
 	}, nil
 }
 
-// AuthenticateBearer finds who a bearer token belongs to.
+// AuthenticateBearer returns the caller for a bearer token.
 func (e *People) AuthenticateBearer(token []byte) (core.Caller, bool) {
 	b := bearerOf(string(token))
 	if b == nil {
@@ -69,7 +67,7 @@ func (e *People) AuthenticateBearer(token []byte) (core.Caller, bool) {
 	return caller, ok
 }
 
-// bearerOf is what the text of a token says; nil for another text.
+// bearerOf returns nil for a malformed token.
 func bearerOf(token string) []byte {
 	text, ok := strings.CutPrefix(token, bearerPrefix)
 	b, err := base64.RawURLEncoding.DecodeString(text)
@@ -94,7 +92,7 @@ func (e *People) opensBearer(v catalog.View, b []byte) (core.Caller, bool) {
 	return e.caller(v, k, secret, catalog.ServerKey)
 }
 
-// openBearer returns the key of a token and the secret that it was given for, or nil.
+// openBearer returns a valid token's key and issuing secret, or nil.
 func (e *People) openBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
 	said, sum := b[:bearerSaid], b[bearerSaid:]
 	k := v.Key(binary.LittleEndian.Uint32(said))
@@ -110,7 +108,7 @@ func (e *People) openBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Di
 	return nil, nil
 }
 
-// openFirstBearer is openBearer for a token as v1.0.0 gave it.
+// openFirstBearer is openBearer for v1.0.0 tokens.
 func (e *People) openFirstBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
 	said, sum := b[:bearerSaidFirst], b[bearerSaidFirst:]
 	if e.core.DayOf(v) >= v.Cluster().SecretSignsUntil || !hmac.Equal(sum, signed(&v.Cluster().Secret, "scrip/1/bearer", said)) {
@@ -124,7 +122,7 @@ func (e *People) openFirstBearer(v catalog.View, b []byte) (*catalog.Key, *catal
 	return k, &k.Token
 }
 
-// signed is the MAC of parts, each of which has a fixed length.
+// signed returns the MAC of parts, which must have fixed lengths.
 func signed(key *catalog.Secret, use string, parts ...[]byte) []byte {
 	m := hmac.New(sha256.New, key[:])
 	m.Write([]byte(use))
@@ -134,8 +132,8 @@ func signed(key *catalog.Secret, use string, parts ...[]byte) []byte {
 	return m.Sum(nil)
 }
 
-// ChangeSigningKey ends every bearer token at once: for after a leak of the data
-// directory, a backup or cluster.secret. Whoever has a key asks for a new token.
+// ChangeSigningKey revokes all bearer tokens. Use it after a leak of the data directory, a backup
+// or cluster.secret. API keys remain valid.
 func (e *People) ChangeSigningKey(ctx context.Context) error {
 	c := core.Call{}
 	if err := e.core.MayChange(&c); err != nil {

@@ -11,13 +11,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A key may ask about its own bearer tokens, and end one before its time. Those that were ended stand beside the links of
-// customers that were used, until they would have ended anyway: portal_ends.go.
+// A key can introspect and revoke its own bearer tokens. Revocations are stored with those of
+// portal tokens until the token expires.
 
-// revokeSince is the version of the log whose nodes refuse a token that was ended.
+// revokeSince is the first log version whose nodes reject revoked tokens.
 const revokeSince = 3
 
-// IntrospectToken says whether a bearer token of the caller's key opens anything. That of another key is not active.
+// IntrospectToken returns the state of a bearer token. Tokens of other keys are reported as
+// inactive.
 func (e *People) IntrospectToken(ctx context.Context, c core.Call, token string) (*wire.OAuthTokenState, error) {
 	b, err := e.ownBearer(ctx, &c, token)
 	if b == nil || err != nil {
@@ -28,7 +29,7 @@ func (e *People) IntrospectToken(ctx context.Context, c core.Call, token string)
 		ClientID: e.core.Catalog.View().Key(c.Caller.Key).AppID, Scope: "api"}, nil
 }
 
-// RevokeToken ends a bearer token of the caller's key. One that opens nothing needs no end.
+// RevokeToken revokes a bearer token of the caller's key. Invalid tokens are ignored.
 func (e *People) RevokeToken(ctx context.Context, c core.Call, token string) error {
 	b, err := e.ownBearer(ctx, &c, token)
 	if err != nil {
@@ -40,7 +41,7 @@ func (e *People) RevokeToken(ctx context.Context, c core.Call, token string) err
 		}
 		return nil
 	}
-	if err := e.core.VersionFor(ctx, revokeSince); err != nil { // older nodes would go on taking it
+	if err := e.core.VersionFor(ctx, revokeSince); err != nil { // older nodes would still accept it
 		return core.Replication(&c, err)
 	}
 	mark := markOfBearer(b)
@@ -50,7 +51,7 @@ func (e *People) RevokeToken(ctx context.Context, c core.Call, token string) err
 	})
 }
 
-// ownBearer reads a token that opens for the caller's key now; nil for any other text.
+// ownBearer decodes a valid token of the caller's key, or returns nil.
 func (e *People) ownBearer(ctx context.Context, c *core.Call, token string) ([]byte, error) {
 	if err := e.core.Admit(ctx, c, core.RoleViewer); err != nil {
 		return nil, err
@@ -69,13 +70,13 @@ func (e *People) isRevoked(v catalog.View, project uint32, b []byte) bool {
 	return ended
 }
 
-// markOfBearer tells a token from all others, and is no part of it.
+// markOfBearer identifies a token without revealing it.
 func markOfBearer(b []byte) string {
 	sum := sha256.Sum256(b)
 	return hex.EncodeToString(sum[:8])
 }
 
-// endOfBearer stands just before the signature in both forms.
+// endOfBearer reads the expiry, which precedes the signature in both formats.
 func endOfBearer(b []byte) int64 {
 	return int64(binary.LittleEndian.Uint64(b[len(b)-sha256.Size-8:]))
 }

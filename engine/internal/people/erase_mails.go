@@ -10,11 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A mail that was sent is deleted from the catalog, but its address, its code and its link stand in the catalog's log and
-// snapshots until these are written anew: at once when a customer is erased, and else after a day.
+// A sent email is deleted from the catalog, but its address, code and link remain in the log and
+// snapshots until those are rewritten: immediately on customer erasure, otherwise after a day.
 
-// DropMailsTo deletes the mails to a customer who is about to be forgotten, and those with the gift cards that she has bought,
-// also those that were given up.
+// DropMailsTo deletes the queued and abandoned emails to a customer about to be erased, and those
+// with gift cards they bought.
 func (e *People) DropMailsTo(project uint32, id coupon.ID) {
 	var v shard.CustomerView
 	var who wire.Customer
@@ -33,7 +33,7 @@ func (e *People) DropMailsTo(project uint32, id coupon.ID) {
 	}
 }
 
-// isOfErased reports a mail that came into the queue while its customer was erased.
+// isOfErased detects an email queued concurrently with its customer's erasure.
 func (e *People) isOfErased(body *mailBody) bool {
 	if body.Customer == (coupon.ID{}) {
 		return false

@@ -12,35 +12,32 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
 
-// Each node counts what public keys get wrong and what they change, and wrong passwords of staff, and sends it to the
-// others a moment later. So whoever guesses has no more tries at several nodes than at one, but for those of that
-// moment. A node that cannot be reached counts by itself.
+// Nodes share their counts of wrong guesses, public key actions and wrong passwords, so using
+// several nodes gains an attacker only one gossip interval. An unreachable node counts alone.
 
 const (
-	// gossipEvery is that moment.
 	gossipEvery = 100 * time.Millisecond
-	// gossipMax bounds what waits to be sent: more in a moment is no shopper's, and each node stops it alone.
+	// gossipMax bounds the outgoing queue. At higher rates each node's local limits take effect.
 	gossipMax = 4096
-	// gossipWait is for a node that does not answer.
+	// gossipWait is the RPC timeout.
 	gossipWait = 2 * time.Second
 )
 
-// gossipAct is one act of a public key or a member of the staff, or an operator's word that a guesser may
-// go on.
+// gossipAct is a public key action, a sign-in attempt or an operator's unblock.
 type gossipAct struct {
 	Project  uint32       `json:"project"`
 	Network  netip.Prefix `json:"network,omitzero"`
 	Customer coupon.ID    `json:"customer,omitzero"`
 	Guess    uint64       `json:"guess,omitempty"`  // the hash of a code
-	Actor    coupon.Hash  `json:"actor,omitzero"`   // who changed something
-	Forget   string       `json:"forget,omitempty"` // a guesser
-	// Member has given a wrong password, or the right one.
+	Actor    coupon.Hash  `json:"actor,omitzero"`   // customer making a change
+	Forget   string       `json:"forget,omitempty"` // guesser to unblock
+	// Member is set for a sign-in attempt.
 	Member string `json:"member,omitempty"`
 	Device string `json:"device,omitempty"`
 	Passed bool   `json:"passed,omitempty"`
 }
 
-// gossip waits to be sent. A nil one is that of a node that is alone.
+// gossip is the outgoing queue. It is nil on a standalone node.
 type gossip struct {
 	mu  sync.Mutex
 	all []gossipAct // guarded by mu
@@ -64,7 +61,6 @@ func (g *gossip) take() (all []gossipAct) {
 	return all
 }
 
-// runGossip sends it to the other nodes until ctx ends.
 func (e *People) runGossip(ctx context.Context) {
 	t := time.NewTicker(gossipEvery)
 	defer t.Stop()
@@ -104,14 +100,14 @@ func (e *People) sendGossip(ctx context.Context) {
 	asked.Wait()
 }
 
-// HearGossip counts what another node has sent.
+// HearGossip applies the counts sent by another node.
 func (e *People) HearGossip(_ context.Context, _ string, text []byte) ([]byte, error) {
 	var all []gossipAct
 	if err := json.Unmarshal(text, &all); err != nil {
 		return nil, fmt.Errorf("brute-force state: %w", err)
 	}
 	if e.node.Nodes == nil || !e.node.Nodes.Open.Load() {
-		return nil, nil // it is starting
+		return nil, nil // still starting
 	}
 	now := e.core.Clock.UnixMilli()
 	for _, t := range all[:min(len(all), gossipMax)] {

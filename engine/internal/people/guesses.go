@@ -17,48 +17,42 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who tries many codes through public keys is stopped for a while. Only that guesser is: a
-// public key is everybody's, so what all its users get wrong together raises an alarm and
-// refuses nothing. Server keys are not counted.
+// A client that tries many codes through public keys is blocked temporarily. A public key is
+// shared, so its total only raises an alarm. API keys are not counted.
 //
-// A wrong guess is every code whose refusal gives no reason, be there such a code or not.
-// Otherwise the moment at which a guesser is stopped would tell which codes exist. The same
-// code counts once, since a page sends it again with each change of the cart.
+// Every code declined without a reason counts, whether or not it exists; otherwise the time of
+// blocking would reveal which codes exist. Repeats count once, since pages resend a code on every
+// cart change.
 //
-// Nodes tell each other what they have counted: see gossip.go.
+// Counts are shared between nodes; see gossip.go.
 
 const (
-	guessesWithin = 10 * time.Minute
-	// guesserStopped is how long a guesser is stopped.
+	guessesWithin  = 10 * time.Minute
 	guesserStopped = 10 * time.Minute
-	// guessersMax is how many guessers are remembered, at 250 bytes each. One with few
-	// wrong guesses makes room.
+	// guessersMax bounds the tracked guessers, at 250 bytes each.
 	guessersMax = 16_384
-	// guessersLooked is how many are looked at for that: enough to find one that has
-	// hardly guessed among many that have.
+	// guessersLooked is the sample size for eviction.
 	guessersLooked = 16
-	// keyGuessesMax is how many wrong guesses through one key in guessesWithin raise an
-	// alarm: in a sale some thousand shoppers mistype one code each.
+	// keyGuessesMax is the alarm threshold per key and guessesWithin. It allows for thousands of
+	// typos during a sale.
 	keyGuessesMax = 5000
 )
 
-// guesser is what one of them got wrong.
 type guesser struct {
 	codes   [offers.WrongGuessesMax]uint64 // hashes
 	count   int
-	since   int64 // of the first
-	stopped int64 // until when; 0 is not
+	since   int64 // time of the first guess
+	stopped int64 // blocked until; 0 if not blocked
 }
 
-// keyGuesses is what was got wrong through one key.
 type keyGuesses struct {
 	count uint64
 	since int64
 }
 
-// guesses of one node, and what others have told.
+// guesses tracks local and gossiped wrong guesses.
 type guesses struct {
-	gossip  *gossip // for other nodes; nil where there are none
+	gossip  *gossip // nil on a standalone node
 	log     *slog.Logger
 	now     func() int64
 	wrong   prometheus.Counter
@@ -101,7 +95,7 @@ func (g *guesses) stoppedNow() float64 {
 	return n
 }
 
-// admit refuses who is stopped, before any code is looked up.
+// admit rejects a blocked client before any code lookup.
 func (g *guesses) admit(c *core.Call) error {
 	key := core.AsShopper(c).Guesser
 	if !key.Known() {
@@ -120,17 +114,16 @@ func (g *guesses) admit(c *core.Call) error {
 	return tooManyFor(c, left, "Too many attempts with invalid codes")
 }
 
-// tooManyFor refuses for some milliseconds.
+// tooManyFor returns a rate limit error with a retry delay.
 func tooManyFor(c *core.Call, millis int64, details string) *wire.Error {
 	e := core.Fail(c, wire.KeyTooManyRequests, details)
 	e.RetryAfter = (millis + 999) / 1000
 	return e
 }
 
-// WrongGuess counts one. code is its hash.
+// WrongGuess counts a wrong guess, given the code's hash.
 func (e *People) WrongGuess(c *core.Call, code uint64) { e.guesses.note(c, e.keyName(c.Caller), code) }
 
-// note counts a wrong guess. code is its hash.
 func (g *guesses) note(c *core.Call, keyID string, code uint64) {
 	g.wrong.Inc()
 	now := g.now()
@@ -151,7 +144,7 @@ func (g *guesses) note(c *core.Call, keyID string, code uint64) {
 	}
 }
 
-// hear counts a wrong guess at another node.
+// hear counts a wrong guess made on another node.
 func (g *guesses) hear(who core.GuesserKey, code uint64, now int64) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -160,7 +153,7 @@ func (g *guesses) hear(who core.GuesserKey, code uint64, now int64) {
 	}
 }
 
-// noteKey returns true once for each time that a key goes beyond its number. Its caller holds mu.
+// noteKey returns true once per window, when the key reaches the threshold. The caller holds mu.
 func (g *guesses) noteKey(key uint32, now int64) (alarm bool) {
 	k := g.keys[key]
 	if k == nil {
@@ -174,7 +167,7 @@ func (g *guesses) noteKey(key uint32, now int64) (alarm bool) {
 	return k.count == keyGuessesMax
 }
 
-// noteGuesser returns whether this guess stops the guesser. Its caller holds mu.
+// noteGuesser reports whether this guess triggers a block. The caller holds mu.
 func (g *guesses) noteGuesser(key core.GuesserKey, code uint64, now int64) (stops bool) {
 	who := g.guessers[key]
 	switch {
@@ -196,7 +189,7 @@ func (g *guesses) noteGuesser(key core.GuesserKey, code uint64, now int64) (stop
 	return who.stopped != 0
 }
 
-// isOver reports that nothing of the guesser counts any more.
+// isOver reports whether the block or counting window has expired.
 func (w *guesser) isOver(now int64) bool {
 	if w.stopped != 0 {
 		return now >= w.stopped
@@ -204,15 +197,15 @@ func (w *guesser) isOver(now int64) bool {
 	return now-w.since >= guessesWithin.Milliseconds()
 }
 
-// makeRoom forgets the guesser with the fewest wrong guesses among some, where there are too
-// many. Its caller holds mu.
+// makeRoom evicts the sampled guesser with the fewest guesses if the table is full. The caller
+// holds mu.
 func (g *guesses) makeRoom(now int64) {
 	if len(g.guessers) < guessersMax {
 		return
 	}
 	var least core.GuesserKey
 	fewest, looked := offers.WrongGuessesMax+1, 0
-	for key, who := range g.guessers { // a map begins anywhere
+	for key, who := range g.guessers { // random sample
 		if who.isOver(now) {
 			least = key
 			break
@@ -227,8 +220,7 @@ func (g *guesses) makeRoom(now int64) {
 	delete(g.guessers, least)
 }
 
-// Guessers lists who has tried codes through public keys that could not be applied: those with
-// most wrong guesses first.
+// Guessers lists the sources of wrong guesses through public keys, highest count first.
 func (e *People) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Guesser], error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -242,7 +234,7 @@ func (e *People) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Gue
 	return out, nil
 }
 
-// ForgetGuesser lets a guesser go on at once.
+// ForgetGuesser unblocks a guesser.
 func (e *People) ForgetGuesser(ctx context.Context, c core.Call, id string) error {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err
@@ -254,7 +246,7 @@ func (e *People) ForgetGuesser(ctx context.Context, c core.Call, id string) erro
 	return nil
 }
 
-// list is what is counted now of one project, those with most wrong guesses first.
+// list returns a project's current counts, highest first.
 func (g *guesses) list(e *People, v catalog.View, project uint32) []wire.Guesser {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -286,7 +278,7 @@ func (g *guesses) list(e *People, v catalog.View, project uint32) []wire.Guesser
 	return out
 }
 
-// forget lets a guesser begin anew, by the id in the list or any address of the network.
+// forget resets a guesser, given its listed ID or any address in its network.
 func (g *guesses) forget(e *People, v catalog.View, project uint32, id string) bool {
 	addr, err := netip.ParseAddr(id)
 	customer, isCustomer := e.core.Secret.ParseID(coupon.PrefixCustomer, id)

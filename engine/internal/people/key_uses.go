@@ -12,15 +12,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// When a key was used last is known to the hour. A request notes it in memory alone; once in a while a
-// node writes the hours that the catalog does not know yet, which is one document an hour and key in use.
+// Last use is tracked per key to the hour. Requests record it in memory and each node flushes
+// periodically, writing one document per hour and active key.
 
 var keyUseKind = core.DocumentKind{Kind: catalog.DocumentKeyUse, Name: "key use", Op: core.OpKeyUse, Invalid: wire.KeyInvalidPayload}
 
-// keyUsesEvery is what a crash forgets at most.
+// keyUsesEvery is the flush interval, and the most a crash can lose.
 const keyUsesEvery = 10 * time.Minute
 
-// keyUses has the hour since 1970 in which each key was used last, by the key's ordinal; 0 is not known here.
+// keyUses holds the Unix hour of last use by key ordinal; 0 means unknown on this node.
 type keyUses [catalog.KeysMax + 1]atomic.Uint32
 
 func hourOf(millis int64) uint32 { return uint32(millis / time.Hour.Milliseconds()) }
@@ -29,17 +29,15 @@ func (u *keyUses) note(key uint32, now int64) {
 	if int(key) >= len(u) {
 		return
 	}
-	if hour := hourOf(now); u[key].Load() < hour { // else all requests would write to one place of memory
+	if hour := hourOf(now); u[key].Load() < hour { // avoid cache line contention
 		u[key].Store(hour)
 	}
 }
 
-// keyUse is what the catalog keeps.
 type keyUse struct {
 	Hour uint32 `json:"hour"`
 }
 
-// usedBefore is the hour that the catalog has.
 func usedBefore(v catalog.View, k *catalog.Key) uint32 {
 	var use keyUse
 	if d, ok := v.DocumentByRef(k.Project, keyUseKind.Kind, k.ID); ok && offers.ReadContent(d.Body, &use) != nil {
@@ -48,7 +46,7 @@ func usedBefore(v catalog.View, k *catalog.Key) uint32 {
 	return use.Hour
 }
 
-// lastUsed is the beginning of that hour, or zero.
+// lastUsed returns the start of the hour of last use, or zero.
 func (e *People) lastUsed(v catalog.View, k *catalog.Key) wire.Time {
 	hour := usedBefore(v, k)
 	if int(k.Ordinal) < len(e.keyUses) {

@@ -16,10 +16,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// shopsSince is the version of the log whose nodes know the role SHOP. Older ones would refuse such a key everything.
+// shopsSince is the first log version with the SHOP role. Older nodes would reject all its
+// requests.
 const shopsSince = 3
 
-// CreateKey makes a server key, or with the role CLIENT a public key. Its secret is in the answer and nowhere else.
+// CreateKey creates an API key, or a public key for the role CLIENT. Only this response contains
+// the secret.
 func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -32,8 +34,8 @@ func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCre
 	if role == "" {
 		role = core.RoleUser
 	}
-	// The token is new each time, so it cannot be part of what a retry repeats:
-	// with a key a second create is answered without a secret.
+	// The token is random, so it is excluded from the idempotency check, and a replay has no
+	// secret.
 	class := catalog.ServerKey
 	switch role {
 	case core.RoleClient:
@@ -70,7 +72,7 @@ func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCre
 	return out, nil
 }
 
-// mayMakeKey refuses a key that would open nothing.
+// mayMakeKey rejects a key that would be unusable.
 func (e *People) mayMakeKey(c *core.Call, req *wire.APIKeyCreate) error {
 	if on, said := req.Active.Get(); said && !on {
 		return core.Field(c, wire.KeyNotSupported, "active", "New keys are always active; revoke a key to disable it")
@@ -99,7 +101,7 @@ func (e *People) mayMakeKey(c *core.Call, req *wire.APIKeyCreate) error {
 	return nil
 }
 
-// networksOf reads the networks that a key shall open from. An address is a network of its own.
+// networksOf parses a key's network allowlist. A bare address is a single-host network.
 func networksOf(c *core.Call, texts []string) (networks []string, err error) {
 	for i, text := range texts {
 		network, err := netip.ParsePrefix(text)
@@ -125,7 +127,7 @@ func (e *People) Keys(ctx context.Context, c core.Call) (*wire.List[wire.APIKey]
 	return e.FilteredKeys(ctx, c, "")
 }
 
-// FilteredKeys lists those keys that filters let through, as in Page.
+// FilteredKeys lists the keys that match filters, which has the syntax used in Page.
 func (e *People) FilteredKeys(ctx context.Context, c core.Call, filters string) (*wire.List[wire.APIKey], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -155,8 +157,8 @@ func (e *People) FilteredKeys(ctx context.Context, c core.Call, filters string) 
 	return out, nil
 }
 
-// RotateKey gives a key a new secret. The one before stays valid until the next
-// rotation, so that a fleet can move over without a pause; there are never three.
+// RotateKey issues a new secret. The previous one stays valid until the next rotation, so clients
+// can switch without downtime.
 func (e *People) RotateKey(ctx context.Context, c core.Call, id string) (*wire.APIKey, error) {
 	k, err := e.findKey(ctx, &c, id)
 	if err != nil {
@@ -182,9 +184,8 @@ func (e *People) RotateKey(ctx context.Context, c core.Call, id string) (*wire.A
 	return out, nil
 }
 
-// RevokeKey ends a key for ever. When it returns, nothing that it asks for later
-// succeeds (P7). The last key that administers the project for good stays: without it
-// nobody could make another.
+// RevokeKey permanently revokes a key; no later request with it succeeds (P7). A project's last
+// non-expiring admin key cannot be revoked.
 func (e *People) RevokeKey(ctx context.Context, c core.Call, id string) error {
 	k, err := e.findKey(ctx, &c, id)
 	if err != nil {

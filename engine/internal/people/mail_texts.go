@@ -15,14 +15,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A project may say its mails in words of its own, and in more languages than we do.
+// Projects can override email templates and add languages.
 
-// mailTextMark stands between the name of a mail and the language: sign_in_code.de.
+// mailTextMark separates template name and language: sign_in_code.de.
 const mailTextMark = "."
 
 var mailTextKind = core.DocumentKind{Kind: catalog.DocumentMailText, Name: "mail text", Op: core.OpMailText, Invalid: wire.KeyInvalidPayload}
 
-// MailTexts lists what the mails of a project say, in each language that there is.
+// MailTexts lists a project's email templates in every available language.
 func (e *People) MailTexts(ctx context.Context, c core.Call) (*wire.List[wire.MailText], error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -42,7 +42,8 @@ func (e *People) MailTexts(ctx context.Context, c core.Call) (*wire.List[wire.Ma
 				tags = append(tags, tag)
 			}
 		})
-		first := func(tag string) string { return strings.TrimSuffix(tag, mails.English) } // it is for all others
+		// the fallback sorts first
+		first := func(tag string) string { return strings.TrimSuffix(tag, mails.English) }
 		slices.SortFunc(tags, func(a, b string) int { return strings.Compare(first(a), first(b)) })
 		for _, tag := range tags {
 			out.Data = append(out.Data, e.renderMailText(v, c.Caller.Project, &kind, tag))
@@ -60,8 +61,7 @@ func (e *People) renderMailText(v catalog.View, project uint32, kind *mails.Kind
 		Fields: kind.Fields, Needs: kind.Need, Object: "mail_text"}
 }
 
-// PutMailText gives a project a text of its own. ref is the name of the mail, a point and the
-// language.
+// PutMailText overrides a template for the project. ref is NAME.LANGUAGE.
 func (e *People) PutMailText(ctx context.Context, c core.Call, ref string, req *wire.MailTextPut) (*wire.MailText, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -90,7 +90,7 @@ func (e *People) PutMailText(ctx context.Context, c core.Call, ref string, req *
 	return &out, nil
 }
 
-// DeleteMailText goes back to our text; in a language that we do not speak, to none.
+// DeleteMailText removes an override, restoring the built-in template if there is one.
 func (e *People) DeleteMailText(ctx context.Context, c core.Call, ref string) error {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err

@@ -18,60 +18,59 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A mail is a document of the catalog until the mail server has taken it over, so that no node
-// and no restart loses it. mails_send.go sends it.
+// An email is stored in the catalog until the mail server accepts it, so it survives restarts and
+// node failures.
 
-// Mail is something that somebody is told.
+// Mail is an email to be queued.
 type Mail struct {
 	To string // an address, without a name
-	// Template is the name of a mail in package mails.
+	// Template names a template in package mails.
 	Template string
-	// Languages are those of the reader, as in Accept-Language.
+	// Languages are the recipient's, in Accept-Language format.
 	Languages string
-	// Values fill the fields of the text. mails.Shop, mails.Until and mails.Minutes are known.
+	// Values fill the template. mails.Shop, mails.Until and mails.Minutes are supplied
+	// automatically.
 	Values map[string]string
-	// Until is when the mail is of no use any more, in unix milliseconds: what it holds is
-	// forgotten then at the latest.
+	// Until is the expiry in Unix milliseconds, at which the content is discarded.
 	Until int64
 }
 
-// mailBody is what the catalog keeps of a mail.
 type mailBody struct {
 	To       string            `json:"to"`
 	Template string            `json:"template"`
 	Language string            `json:"language"`
 	Values   map[string]string `json:"values,omitempty"`
 	Until    int64             `json:"until"`
-	// Customer is whose texts it has, if that may be somebody else than who gets it.
+	// Customer owns the personal data in the email, and may differ from the recipient.
 	Customer coupon.ID `json:"customer,omitzero"`
 	// Card keeps the result of card after Values is cleared.
 	Card string `json:"card,omitempty"`
-	// Next is when it is tried, or tried again; while somebody sends it, when he must have ended.
+	// Next is the time of the next attempt, or the lease expiry while sending.
 	Next  int64  `json:"next,omitempty"`
 	Tries int    `json:"tries,omitempty"`
 	Error string `json:"error,omitempty"`
-	// State is one of wire.MailWaiting, …; Forget is when the rest is forgotten, too.
+	// State is wire.MailWaiting or a later state. The document is deleted at mailBody.Forget.
 	State  string `json:"state"`
 	Forget int64  `json:"forget,omitempty"`
 }
 
 const (
-	// mailsMax bounds the queue of a project, at some 500 bytes each: an hour without a mail
-	// server, while three customers sign in every second.
+	// mailsMax bounds a project's queue, at about 500 bytes each: an hour's outage at three
+	// sign-ins per second.
 	mailsMax = 10_000
-	// mailLasts is how long a mail is tried that says nothing of itself.
+	// mailLasts is the default retry period.
 	mailLasts = 3 * 24 * time.Hour
-	// mailsKept is how long one sees a mail that was given up, or that a demo shows.
+	// mailsKept applies to abandoned and demo emails.
 	mailsKept = 7 * 24 * time.Hour
 )
 
-// SendsMail reports whether mails reach anybody. Without it nobody should be offered one.
+// SendsMail reports whether email is available. If not, features that need it should be hidden.
 func (e *People) SendsMail() bool { return e.mailQueue.mailer() != nil || e.mailQueue.shown }
 
-// ServesAt says under which address browsers reach the server, where Config.PublicURL does not.
+// ServesAt sets the base URL to use when Config.PublicURL is empty.
 func (e *People) ServesAt(url string) { e.mailQueue.address.Store(&url) }
 
-// PublicAddress is the address of a path for who reads it elsewhere, as in a mail.
+// PublicAddress returns the absolute URL of path.
 func (e *People) PublicAddress(path string) string {
 	base := e.offers.PublicURL
 	if known := e.mailQueue.address.Load(); base == "" && known != nil {
@@ -80,8 +79,8 @@ func (e *People) PublicAddress(path string) string {
 	return strings.TrimSuffix(base, "/") + path
 }
 
-// SendMail puts a mail into the queue. When it returns nil the mail is sent, whatever happens to
-// this node; or the page of mails says why not. Whoever calls it for strangers bounds how often.
+// SendMail durably queues an email; delivery failures appear in the email list. Callers must rate
+// limit unauthenticated use.
 func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	if !e.SendsMail() {
 		return core.Fail(c, wire.KeyNotSupported, "No mail server is configured: set --mail-server")
@@ -115,7 +114,7 @@ func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	}
 	put := &catalog.PutDocument{Project: c.Caller.Project, Kind: catalog.DocumentMail, Body: text}
 	own := *c
-	own.Key = "" // of the change that the mail is about
+	own.Key = "" // belongs to the triggering change
 	if _, err := e.core.ChangeCatalog(ctx, &own, core.OpMail, put, put); err != nil {
 		return err
 	}
@@ -123,7 +122,6 @@ func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	return nil
 }
 
-// queued is a new mail as the catalog keeps it.
 func (e *People) queued(body *mailBody) ([]byte, error) {
 	body.Next, body.State = e.core.Clock.UnixMilli(), wire.MailWaiting
 	if e.mailQueue.shown {
@@ -132,7 +130,7 @@ func (e *People) queued(body *mailBody) ([]byte, error) {
 	return json.Marshal(body)
 }
 
-// mailLanguage is the first of the wanted languages that there is a text in.
+// mailLanguage returns the first wanted language that has a template.
 func (e *People) mailLanguage(v catalog.View, project uint32, kind *mails.Kind, wanted []string) string {
 	there := promo.Message{Text: mails.English, In: map[string]string{}}
 	for tag := range e.core.Languages.Mail(kind) {
@@ -146,7 +144,7 @@ func (e *People) mailLanguage(v catalog.View, project uint32, kind *mails.Kind, 
 	return there.For(wanted)
 }
 
-// mailText is what a mail says: the project's own text, or ours.
+// mailText returns the project's override or the built-in template.
 func (e *People) mailText(v catalog.View, project uint32, kind *mails.Kind, language string) mails.Text {
 	if d, ok := v.DocumentByRef(project, catalog.DocumentMailText, kind.Name+mailTextMark+language); ok {
 		if own, readable := e.mailQueue.texts.Of(d); readable {
@@ -159,11 +157,10 @@ func (e *People) mailText(v catalog.View, project uint32, kind *mails.Kind, lang
 	return kind.In[mails.English] // the project's text was deleted meanwhile
 }
 
-// writeMail is the mail as it is sent.
 func (e *People) writeMail(v catalog.View, d *catalog.Document, body *mailBody) (*mails.Message, error) {
 	kind, err := mails.Find(body.Template)
 	if err != nil {
-		return nil, err // a later version's
+		return nil, err // template from a newer version
 	}
 	values := map[string]string{}
 	for name, value := range body.Values {
@@ -184,7 +181,7 @@ func (e *People) shopName(p *catalog.Project) string {
 	return cmp.Or(e.givenName(p), authenticatorIssuer)
 }
 
-// givenName is empty where nobody has named the shop.
+// givenName returns "" if no shop name is configured.
 func (e *People) givenName(p *catalog.Project) string {
 	if p.DisplayName != "" {
 		return p.DisplayName
@@ -198,8 +195,8 @@ func (e *People) givenName(p *catalog.Project) string {
 	return ""
 }
 
-// Mails lists what waits to be sent and what was given up, the newest first. Only who may change
-// the team reads what a demo's mails say: they hold ways in.
+// Mails lists queued and abandoned emails, newest first. Demo email content includes credentials,
+// so reading it requires permission to manage the team.
 func (e *People) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -214,7 +211,6 @@ func (e *People) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail],
 	return out, nil
 }
 
-// mailsListed is how many mails one sees: those behind them have the same reason.
 const mailsListed = 100
 
 func (e *People) renderMail(v catalog.View, d *catalog.Document, whole bool) wire.Mail {
@@ -236,7 +232,7 @@ func (e *People) renderMail(v catalog.View, d *catalog.Document, whole bool) wir
 	return out
 }
 
-// DeleteMail forgets a mail: one that waits is not sent.
+// DeleteMail deletes an email, canceling it if still queued.
 func (e *People) DeleteMail(ctx context.Context, c core.Call, id string) error {
 	return e.core.DeleteDocument(ctx, &c, mailKind, id)
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// TellAdmins sends a mail to the owners and admins, if there is a mail server, with a link to a page of the console.
+// TellAdmins emails owners and admins a link to a console page, if email is available.
 func (e *People) TellAdmins(ctx context.Context, template, page string, values map[string]string) {
 	c := e.offers.Default()
 	if !e.SendsMail() {
@@ -22,7 +22,7 @@ func (e *People) TellAdmins(ctx context.Context, template, page string, values m
 	}
 }
 
-// Admins are the owners and admins of the team, which is one for all projects.
+// Admins returns the active owners and admins. All projects share one team.
 func (e *People) Admins() (all []wire.StaffMember) {
 	e.core.Catalog.View().EachDocument(e.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
 		if m := e.renderMember(d); m.State == wire.StaffActive && (m.Role == staff.Owner.String() || m.Role == staff.Admin.String()) {

@@ -8,17 +8,18 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Mails that follow from the journal wait there, and not in the queue: thousands of gift cards may be due at one
-// instant, and somebody who signs in then waits for her code. Package due puts them into the queue as it has room.
+// Automated emails wait in the journal, so that thousands of gift cards due at once cannot delay a
+// sign-in code. Package due queues them as capacity allows.
 
 const (
-	// lettersAheadMax is how many mails may be ready to be sent before another letter is taken: some seconds of work.
+	// lettersAheadMax is the backlog of ready emails, a few seconds' worth, at which automated
+	// emails are held back.
 	lettersAheadMax = 200
-	// lettersQueueMax leaves a tenth of the queue to other mails, when the mail server takes none.
+	// lettersQueueMax reserves a tenth of the queue for other emails during an outage.
 	lettersQueueMax = mailsMax - mailsMax/10
 )
 
-// RoomForLetters is how many more the queue of a project takes now.
+// RoomForLetters returns how many more automated emails a project's queue accepts.
 func (e *People) RoomForLetters(project uint32) int {
 	v, now, ready := e.core.Catalog.View(), e.core.Clock.UnixMilli(), 0
 	v.EachDocument(project, catalog.DocumentMail, func(d *catalog.Document) {
@@ -29,15 +30,14 @@ func (e *People) RoomForLetters(project uint32) int {
 	return min(lettersAheadMax-ready, lettersQueueMax-v.CountDocuments(project, catalog.DocumentMail))
 }
 
-// Envelope is a letter as a document of the queue. It is sent once somebody has put it into the catalog.
+// Envelope encodes l as a queue document. Storing it in the catalog queues it.
 func (e *People) Envelope(l *core.Letter) (catalog.DocumentEntry, error) {
 	text, err := e.queued(&mailBody{To: l.To, Template: l.Template, Language: l.Language, Values: l.Values, Customer: l.Customer,
 		Until: e.core.Clock.UnixMilli() + mailLasts.Milliseconds()})
 	return catalog.DocumentEntry{Kind: catalog.DocumentMail, Body: text}, err
 }
 
-// Wording is what a mail of a project says to who reads some languages, as in Accept-Language; in which of them; and
-// what the shop is called there.
+// Wording returns the template, language and shop name for an Accept-Language value.
 func (e *People) Wording(project uint32, template, languages string) (text mails.Text, language, shop string, err error) {
 	kind, err := mails.Find(template)
 	if err != nil {

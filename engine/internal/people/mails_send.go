@@ -17,33 +17,32 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The leader of the catalog sends the mails. It writes down that it is about to, so that a new leader
-// does not send the same mail while the old one is at it; and deletes the mail when the mail server has
-// taken it over. A mail goes out twice only if the process, or its connection, dies between the two.
+// The catalog leader sends emails. It records a lease first, so a new leader does not send the same
+// email concurrently, and deletes the email once the server accepts it. Duplicates occur only if
+// the process or connection dies in between.
 
-// Mailer hands mails to a mail server, as *mails.SMTP does.
+// Mailer delivers emails to a mail server. *mails.SMTP implements it.
 type Mailer interface {
-	// Send returns nil when the server has taken the mail over. It may be called from some
-	// goroutines at once.
+	// Send returns nil once the server accepts the email. It must be safe for concurrent use.
 	Send(ctx context.Context, m *mails.Message) error
-	// Name is the shop's, or "".
+	// Name returns the shop's name, or "".
 	Name() string
 }
 
 const (
-	// mailsEvery is how often the leader looks for mails of other nodes, and for those that are due again.
+	// mailsEvery is the polling interval for retries and emails queued by other nodes.
 	mailsEvery = time.Second
-	// mailsAtOnce bounds the connections: mail servers allow one client some ten.
+	// mailsAtOnce bounds connections; mail servers allow about ten per client.
 	mailsAtOnce = 8
-	// mailClaim is for how long a mail is the sender's own: longer than sending takes.
+	// mailClaim must exceed the send timeout.
 	mailClaim = mails.SendMax + time.Minute
 )
 
-// mailQueue is what a node knows of the mails in its catalog.
+// mailQueue is the node-local state of the email queue.
 type mailQueue struct {
 	total   *prometheus.CounterVec // by outcome
 	lag     prometheus.Gauge
-	shown   bool // mails are kept for the console, and none is sent
+	shown   bool // show emails in the console instead of sending them
 	bodies  core.DocumentCache[mailBody]
 	texts   core.DocumentCache[mails.Text]
 	address atomic.Pointer[string] // see ServesAt
@@ -51,12 +50,11 @@ type mailQueue struct {
 	kick    chan struct{}
 
 	mu sync.Mutex
-	// sent are mails that the server has taken, and that could not be deleted yet.
+	// sent holds emails that were delivered but not yet deleted.
 	sent map[uint32]bool // guarded by mu
 }
 
-// UseMailer sends mails through another mail server from now on, as Config.Mail says it for the start. What is on
-// its way goes through the one before.
+// UseMailer replaces the mailer set by Config.Mail. In-flight emails use the previous one.
 func (e *People) UseMailer(m Mailer) {
 	e.mailQueue.server.Store(&m)
 	e.mailQueue.wake()
@@ -96,7 +94,7 @@ func (q *mailQueue) note(ordinal uint32, sent bool) {
 	q.sent[ordinal] = true
 }
 
-// runMails runs until ctx ends, and until no mail is on its way.
+// runMails sends emails until ctx ends, then waits for those in flight.
 func (e *People) runMails(ctx context.Context) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
@@ -118,7 +116,7 @@ func (e *People) runMails(ctx context.Context) {
 	}
 }
 
-// sendDue begins to send what is due, as far as connections are free.
+// sendDue starts sending due emails on the free connections.
 func (e *People) sendDue(ctx context.Context, p *catalog.Project, free chan struct{}, sending *sync.WaitGroup) {
 	var due []*catalog.Document
 	now, by := e.core.Clock.UnixMilli(), e.mailQueue.mailer()
@@ -145,12 +143,12 @@ func (e *People) sendDue(ctx context.Context, p *catalog.Project, free chan stru
 		select {
 		case free <- struct{}{}:
 		default:
-			return // who ends wakes us
+			return // a finishing sender wakes the loop
 		}
 		claimed := *body
 		claimed.Next, claimed.Tries = now+mailClaim.Milliseconds(), body.Tries+1
 		mine, ok := e.putMail(ctx, d, &claimed)
-		if !ok { // another node has it, or nobody can write
+		if !ok { // leased by another node, or the write failed
 			<-free
 			continue
 		}
@@ -162,7 +160,7 @@ func (e *People) sendDue(ctx context.Context, p *catalog.Project, free chan stru
 	}
 }
 
-// dueAt is when something is to be done about a mail.
+// dueAt returns the time of the next attempt or of deletion.
 func (m *mailBody) dueAt() int64 {
 	if m.State == wire.MailWaiting {
 		return m.Next
@@ -170,7 +168,7 @@ func (m *mailBody) dueAt() int64 {
 	return m.Forget
 }
 
-// sendMail hands a mail over and writes down what came of it.
+// sendMail delivers an email and records the outcome.
 func (e *People) sendMail(ctx context.Context, by Mailer, d *catalog.Document, body mailBody) {
 	sending, cancel := context.WithTimeout(context.WithoutCancel(ctx), mails.SendMax)
 	defer cancel()
@@ -219,7 +217,7 @@ func (e *People) closeMail(d *catalog.Document, body mailBody, why string) {
 	e.putMail(context.Background(), d, &body)
 }
 
-// putMail writes a mail down, unless somebody else has changed it.
+// putMail updates an email unless it was modified concurrently.
 func (e *People) putMail(ctx context.Context, d *catalog.Document, body *mailBody) (*catalog.Document, bool) {
 	text, err := json.Marshal(body)
 	if err == nil {
@@ -233,7 +231,7 @@ func (e *People) putMail(ctx context.Context, d *catalog.Document, body *mailBod
 	return mine, mine != nil
 }
 
-// forgetMail deletes a mail. What fails is found again.
+// forgetMail deletes an email. The next pass retries failures.
 func (e *People) forgetMail(d *catalog.Document) {
 	err := e.core.ChangeSent(context.Background(), &catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal})
 	if err != nil && e.core.Catalog.View().Document(d.Ordinal) != nil {

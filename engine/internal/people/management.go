@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The team and the stacking rules, as clients of Voucherify manage them.
+// Voucherify-compatible management API for users and stacking rules.
 
 // ManagedUsers lists the team.
 func (e *People) ManagedUsers(ctx context.Context, c core.Call) (*wire.List[wire.ManagedUser], error) {
@@ -55,7 +55,7 @@ func (e *People) UpdateManagedUser(ctx context.Context, c core.Call, ref string,
 	return e.manageUser(m), nil
 }
 
-// InviteManagedUser invites somebody to the team. She works in all projects, with one role.
+// InviteManagedUser invites a team member, with one role across all projects.
 func (e *People) InviteManagedUser(ctx context.Context, c core.Call, req *wire.ManagedUserInvite) error {
 	roles := map[string]string{}
 	if len(req.Projects) > 0 && json.Unmarshal(req.Projects, &roles) != nil {
@@ -75,7 +75,7 @@ func (e *People) InviteManagedUser(ctx context.Context, c core.Call, req *wire.M
 	return err
 }
 
-// theirRoles are the roles of Voucherify that have another name here. Each gets one that may do no more than it.
+// theirRoles maps Voucherify roles to roles with no greater permissions.
 var theirRoles = map[string]staff.Role{"user": staff.Marketer, "viewer": staff.Analyst, "merchant": staff.Till}
 
 func roleMeant(said string) string {
@@ -95,7 +95,7 @@ func (e *People) manageUser(m *wire.StaffMember) *wire.ManagedUser {
 	return out
 }
 
-// ManagedStacking reads how codes combine in the caller's project.
+// ManagedStacking returns the project's stacking rules.
 func (e *People) ManagedStacking(ctx context.Context, c core.Call) (*wire.ManagedStacking, error) {
 	p, err := e.Project(ctx, c)
 	if err != nil {
@@ -104,7 +104,7 @@ func (e *People) ManagedStacking(ctx context.Context, c core.Call) (*wire.Manage
 	return manageStacking(p), nil
 }
 
-// UpdateManagedStacking changes that; without a request it becomes what it is by default.
+// UpdateManagedStacking updates the stacking rules. A nil req restores the defaults.
 func (e *People) UpdateManagedStacking(ctx context.Context, c core.Call, req *wire.StackingRulesUpdate) (*wire.ManagedStacking, error) {
 	rules := wire.Cleared[wire.StackingRulesUpdate]()
 	if req != nil {

@@ -12,26 +12,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// People does for one engine what the package promises.
+// People is the access service of one engine.
 type People struct {
 	core    *core.Core
 	node    *node.Node
 	offers  *offers.Offers
 	handout *handout.Handout
 
-	// Track keeps an event of a customer.
+	// Track records a custom event.
 	Track func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)
-	// Export begins a file.
+	// Export starts an export.
 	Export func(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error)
-	// Program is what the member with a card gets for her points.
+	// Program returns the loyalty program as shown to a card's holder.
 	Program func(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error)
 	// CardRecipient returns the current email address for a sold gift card, or "" if the card must
 	// not be mailed. See mailBody.card for the format of card.
 	CardRecipient func(ctx context.Context, project uint32, card string) (string, error)
 
-	guesses    *guesses  // of codes, with public keys
-	publicActs actCounts // of public keys
-	gossip     *gossip   // of both, for other nodes; nil on a node that is alone
+	guesses    *guesses
+	publicActs actCounts
+	gossip     *gossip // nil on a standalone node
 	Attempts   *attempts
 
 	signIns       *signInGuard
@@ -45,7 +45,8 @@ type People struct {
 	repeater      atomic.Pointer[Repeater] // nil until there is a server
 }
 
-// New returns it for what is on offer. by is nil without a mail server; shown keeps mails for the console.
+// New returns the service. The Mailer is nil without a mail server. If shown is set, emails appear
+// in the console instead of being sent.
 func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Handout, by Mailer, shown bool) *People {
 	e := &People{core: c, node: n, offers: o, handout: h, Attempts: newAttempts(c.Registerer),
 		guesses: newGuesses(c.Registerer, c.Log, c.Clock.UnixMilli), signIns: newSignInGuard(c.Clock.UnixMilli),

@@ -18,19 +18,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A shop's customers have a page of their own. Who asks there is a customer who has entered, by a
-// link that the shop's server has fetched for her:
+// Customers sign in to the portal with a link requested by the shop's server.
 //
-//   - Links and sessions are not stored: a token is what it says, signed with the key that signs
-//     bearer tokens, so every node can check one. What was ended or used is stored, see
-//     portal_ends.go.
-//   - Which customer is meant stands in the token alone. No method takes an id of hers.
-//   - A link opens a session once. A page that is shown in a frame of the shop gets no cookie: it
-//     sends the link's token with each request, for as long as the link lasts.
+//   - Links and sessions are stateless tokens, signed with the bearer token key. Only revocations
+//     are stored.
+//   - The token alone identifies the customer. No method takes a customer ID.
+//   - A link starts one session. An embedded portal has no cookie and sends the link's token with
+//     each request until it expires.
 //
-// The token is
+// Token layout:
 //
-//	kind u8 | project u32 | began i64 | ends i64 | mark 8 bytes | customer id, 21 characters | HMAC-SHA-256 32 bytes
+//	kind u8 | project u32 | issued i64 | expiry i64 | nonce 8 bytes | customer ID, 21 characters | HMAC-SHA-256 32 bytes
 const (
 	portalTokenPrefix = "sce_"
 	portalSaid        = 1 + 4 + 8 + 8 + len(core.PortalMark{}) + portalIDBytes
@@ -39,11 +37,10 @@ const (
 	portalIsLink    = 1
 	portalIsSession = 2
 
-	// portalLinkLasts is how long a link opens unless the shop says otherwise: a page is loaded,
-	// and shown in a frame for a visit. The most is an hour.
+	// portalLinkLasts is the default, enough for one visit to an embedded portal.
 	portalLinkLasts    = 15 * time.Minute
 	portalLinkLastsMax = time.Hour
-	// portalSessionLasts is a month: a code has to open at the till without a new sign-in.
+	// portalSessionLasts is long so that customers need not sign in again at the register.
 	portalSessionLasts = 30 * 24 * time.Hour
 )
 
@@ -60,7 +57,7 @@ func (e *People) portalToken(kind uint8, project uint32, customer string, lasts 
 	return portalTokenPrefix + base64.RawURLEncoding.EncodeToString(b), ends
 }
 
-// openPortal reads a token; nil if it is none of ours, or its time is over.
+// openPortal returns nil for an invalid or expired token.
 func (e *People) openPortal(token string) *core.PortalEntry {
 	text, ours := strings.CutPrefix(token, portalTokenPrefix)
 	b, err := base64.RawURLEncoding.DecodeString(text)
@@ -80,8 +77,7 @@ func (e *People) openPortal(token string) *core.PortalEntry {
 	return in
 }
 
-// PortalLink makes a link into the page of a customer. The shop's server asks for it when it knows
-// who has logged in.
+// PortalLink creates a portal link for a customer that the shop has authenticated.
 func (e *People) PortalLink(ctx context.Context, c core.Call, ref string, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -105,8 +101,7 @@ func customerCaller(in *core.PortalEntry) core.Caller {
 	return c
 }
 
-// PortalCaller finds which customer has entered with a token. What she does looks whether it was
-// ended.
+// PortalCaller returns the caller for a portal token. Each operation checks revocation itself.
 func (e *People) PortalCaller(token []byte) (core.Caller, bool) {
 	in := e.openPortal(string(token))
 	if in == nil {
@@ -115,7 +110,7 @@ func (e *People) PortalCaller(token []byte) (core.Caller, bool) {
 	return customerCaller(in), true
 }
 
-// asEntered is the call with which the engine carries out what a customer asks for on her page.
+// asEntered returns the internal call that executes a portal request.
 func (e *People) asEntered(c *core.Call, s *Shopper) (*core.Call, error) {
 	in, v := core.Proof(&c.Caller).Entry, e.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
@@ -130,7 +125,7 @@ func (e *People) asEntered(c *core.Call, s *Shopper) (*core.Call, error) {
 	return &own, e.guesses.admit(&own)
 }
 
-// entered is asEntered after a look at what other nodes have ended.
+// entered is asEntered after catching up on revocations from other nodes.
 func (e *People) entered(ctx context.Context, c *core.Call, s *Shopper) (*core.Call, error) {
 	if core.Proof(&c.Caller).Entry == nil {
 		return nil, core.Fail(c, wire.KeyForbidden, "This requires a customer portal session")
@@ -144,7 +139,7 @@ func (e *People) entered(ctx context.Context, c *core.Call, s *Shopper) (*core.C
 	return e.asEntered(c, s)
 }
 
-// EnterPortal begins a session with a link, or with a code that was sent by mail. token opens it.
+// EnterPortal exchanges a link or emailed code for a session token.
 func (e *People) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
 	link := req.Token
 	if req.Ticket != "" {
@@ -170,7 +165,7 @@ func (e *People) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *w
 	return token, session, err
 }
 
-// PortalSession says who has entered.
+// PortalSession returns the signed-in customer's session.
 func (e *People) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wire.PortalSession, error) {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {

@@ -12,22 +12,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Tokens of customers are not stored, so what ends one early is: that a link was used, that
-// somebody has signed out. It lies in the catalog, for all nodes, in some thousand documents by the
-// first digits of what was ended, and each change of one forgets what has ended by itself meanwhile.
+// Used links and sign-outs are stored in the catalog as revocations, bucketed into documents by key
+// prefix. Each update prunes the bucket's expired entries.
 
-// endsDigits makes 4,096 documents of up to endsMax entries: two million that are used or signed
-// out and would still open.
+// endsDigits gives 4,096 buckets of up to endsMax unexpired revocations.
 const (
 	endsDigits = 3
 	endsMax    = 400 // some 12 KiB of RawBytesMax
 )
 
-// portalEndsBody is what the catalog keeps. Keys are marks of tokens, and hashes of customers' ids.
+// portalEndsBody is one bucket, keyed by token nonce or customer ID hash.
 type portalEndsBody struct {
-	// Marks has until when a token would open.
+	// Marks holds the expiry of each revoked token.
 	Marks map[string]int64 `json:"marks,omitempty"`
-	// Before has when all sessions of a customer were ended.
+	// Before holds the time at which all of a customer's sessions were revoked.
 	Before map[string]int64 `json:"before,omitempty"`
 }
 
@@ -58,7 +56,7 @@ func (e *People) hasEnded(v catalog.View, in *core.PortalEntry) bool {
 	return ended || in.Began <= all.Before[customer]
 }
 
-// endMark ends a token. Only one request can: another one is told that it was ended.
+// endMark revokes a token. It fails if the token is already revoked, so only one request succeeds.
 func (e *People) endMark(ctx context.Context, c *core.Call, in *core.PortalEntry) error {
 	key := markKey(in.Mark)
 	return e.changeEnds(ctx, c, key, func(b *portalEndsBody) error {
@@ -70,7 +68,7 @@ func (e *People) endMark(ctx context.Context, c *core.Call, in *core.PortalEntry
 	})
 }
 
-// endAll ends all that a customer has begun until now.
+// endAll revokes all tokens issued to the customer so far.
 func (e *People) endAll(ctx context.Context, c *core.Call, in *core.PortalEntry) error {
 	key := customerKey(in.ID)
 	return e.changeEnds(ctx, c, key, func(b *portalEndsBody) error {
@@ -79,7 +77,7 @@ func (e *People) endAll(ctx context.Context, c *core.Call, in *core.PortalEntry)
 	})
 }
 
-// changeEnds changes the document of a key. edit runs again when another one has changed it.
+// changeEnds updates the bucket for key, rerunning edit on conflict.
 func (e *People) changeEnds(ctx context.Context, c *core.Call, key string, edit func(*portalEndsBody) error) error {
 	for range core.EditAttemptsMax {
 		now := e.core.Clock.UnixMilli()

@@ -16,22 +16,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A customer can also enter with a code that is sent to her by mail. Nothing is stored for that: the
-// browser gets a ticket, which says for whom and until when, and the code follows from the ticket
-// with a key of the cluster. Whoever reads the code elsewhere has no ticket.
+// Sign-in by emailed code is stateless: the browser gets a signed ticket, and the code is derived
+// from it with a cluster key. A code is useless without its ticket.
 //
-//	project u32 | ends i64 | mark 8 bytes | e-mail address | HMAC-SHA-256 32 bytes
+//	project u32 | expiry i64 | nonce 8 bytes | email address | HMAC-SHA-256 32 bytes
 
 const (
 	portalTicketSaid = 4 + 8 + len(core.PortalMark{}) // and the address
 	portalTicketSum  = 32
 	portalCodeLasts  = 10 * time.Minute
 	portalCodes      = 1_000_000
-	// portalMailMark keeps wrong codes apart from wrong passwords, and browsers of customers from those of the team.
+	// portalMailMark separates customers' attempt counters and devices from the team's.
 	portalMailMark = "customer "
 )
 
-// SendPortalCode sends a code to an e-mail address. Nobody learns whether a customer has it.
+// SendPortalCode emails a sign-in code without revealing whether the address is a customer's.
 func (e *People) SendPortalCode(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
 	if e.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
@@ -76,8 +75,7 @@ func (e *People) portalCode(said []byte) string {
 	return fmt.Sprintf("%06d", binary.LittleEndian.Uint64(sum)%portalCodes)
 }
 
-// enterByCode returns a link for whoever has the ticket and the code. Who is no customer yet becomes
-// one.
+// enterByCode exchanges a ticket and code for a link, creating the customer if needed.
 func (e *People) enterByCode(ctx context.Context, c core.Call, s Shopper, ticket, code string) (link string, err error) {
 	b, err := base64.RawURLEncoding.DecodeString(ticket)
 	if err != nil || len(b) <= portalTicketSaid+portalTicketSum {
@@ -89,7 +87,7 @@ func (e *People) enterByCode(ctx context.Context, c core.Call, s Shopper, ticket
 		return "", core.Fail(&c, wire.KeyUnauthorized, "The code is no longer valid")
 	}
 	email := string(said[portalTicketSaid:])
-	// Wrong codes count for the ticket: whoever guesses has another one than she who has asked for a code herself.
+	// Count failures per ticket, so that an attacker cannot lock out the customer.
 	tries := e.signIns.of(portalMailMark+hex.EncodeToString(said[12:portalTicketSaid]), s.Network, e.knownDevice(portalMailMark+mailbox(email), s.Device))
 	if left := tries.left(); left > 0 {
 		return "", tooManyFor(&c, left, "Too many incorrect attempts. Request a new code")

@@ -12,10 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a customer sees on her own page.
-
-// Wallet lists the codes of the customer and the offers that she could claim. Each is tried as a
-// redemption would be, so that the page says what a till would say.
+// Wallet lists the customer's codes and claimable offers. Each is evaluated like a redemption, so
+// the portal agrees with checkout.
 func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wallet, error) {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -26,7 +24,7 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 		return nil, err
 	}
 	defer r.Release()
-	if err := e.offers.AwaitViews(ctx); err != nil { // what she has just claimed is there
+	if err := e.offers.AwaitViews(ctx); err != nil { // include codes just claimed
 		return nil, offers.ViewError(&c, err)
 	}
 	q := &offers.Qualification{Qualifier: r, Scenario: offers.Scenario{Wallet: true, Campaigns: true, LeavesOrder: true}}
@@ -63,7 +61,7 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 	return out, nil
 }
 
-// tellOfRewards lets her read all that a code would say before she spends points on it.
+// tellOfRewards adds each reward's terms, for the customer to read before spending points.
 func tellOfRewards(ctx context.Context, r offers.Qualifier, program *wire.WalletProgram) error {
 	for i := 0; program != nil && i < len(program.Rewards); i++ {
 		out := &program.Rewards[i]
@@ -72,7 +70,8 @@ func tellOfRewards(ctx context.Context, r offers.Qualifier, program *wire.Wallet
 			continue
 		}
 		out.StartDate, out.ExpirationDate, out.ActivityDurationAfterPublishing = wire.Time(c.Start), wire.Time(c.End), c.PublishedFor
-		if c.Voucher.Type != wire.VoucherDiscount && c.Voucher.Type != wire.VoucherGift { // a loyalty card collects, whatever a rule says
+		// loyalty cards earn regardless of validation rules
+		if c.Voucher.Type != wire.VoucherDiscount && c.Voucher.Type != wire.VoucherGift {
 			continue
 		}
 		ev, err := r.TryCampaign(ctx, c)
@@ -80,7 +79,7 @@ func tellOfRewards(ctx context.Context, r offers.Qualifier, program *wire.Wallet
 			return err
 		}
 		out.Voucher, out.Refusal = r.E.RenderCampaignVoucher(c), ev.RefusalOfAnyOrder()
-		out.Voucher.CodeConfig = nil // it would help her to guess codes
+		out.Voucher.CodeConfig = nil // would help to guess codes
 		out.Terms, out.Times, out.Unmet = ev.TermsForShopper(), ev.TimesForShopper(), ev.UnmetForShopper(out.Refusal)
 		out.ExpirationDate = ev.EndForShopper(out.ExpirationDate)
 	}
@@ -111,7 +110,7 @@ func (e *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offer
 			out.Pending = &pending
 		})
 		out.Program, err = e.Program(ctx, ev.C, &l.View)
-	} else { // a loyalty card goes on collecting, whatever a rule says
+	} else { // rules do not expire a loyalty card
 		out.Voucher.ExpirationDate = ev.EndForShopper(out.Voucher.ExpirationDate)
 		out.ReplacedBy, err = e.replacedBy(ctx, ev.C, out.Voucher)
 	}
@@ -132,7 +131,7 @@ func (e *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offer
 	return out, nil
 }
 
-// replacedBy is the id of the card that has the money of a lost one; "" for any other code.
+// replacedBy returns the ID of the card that replaced a lost one, or "".
 func (e *People) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher) (string, error) {
 	if v.Gift == nil || v.Active || v.Gift.Balance.Value > 0 {
 		return "", nil
@@ -147,7 +146,7 @@ func (e *People) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher) 
 	return "", nil
 }
 
-// withinCampaign leaves a code the dates at which a till takes it: its own do not reach beyond those of its campaign.
+// withinCampaign clamps a code's dates to its campaign's.
 func withinCampaign(v *wire.Voucher, c *catalog.Campaign) {
 	if start := wire.Time(c.Start); start != 0 && start > v.StartDate {
 		v.StartDate = start
@@ -157,8 +156,7 @@ func withinCampaign(v *wire.Voucher, c *catalog.Campaign) {
 	}
 }
 
-// Claim gives the customer a code of a campaign that lets her. It is hers when this returns, and a
-// second claim gives the same one.
+// Claim assigns the customer a code from a claimable campaign. Repeating it returns the same code.
 func (e *People) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
 	if _, err := e.entered(ctx, &c, &s); err != nil {
 		return nil, err
@@ -166,7 +164,8 @@ func (e *People) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.Po
 	return e.PublicPublish(ctx, c, s, req.CampaignID, new(wire.PublicationCreate))
 }
 
-// AddCard puts a gift card in the name of the customer who types its code. The shard gives her none that is another's.
+// AddCard assigns a gift card to the customer who enters its code. The shard rejects cards with
+// another owner.
 func (e *People) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -190,8 +189,7 @@ func (e *People) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.
 	return &wire.IDRef{ID: id}, nil
 }
 
-// heldBy returns a code of the customer's by its id. Another's is as unknown as one that does not
-// exist.
+// heldBy returns the customer's code by ID. Other customers' codes are reported as not found.
 func (e *People) heldBy(ctx context.Context, c *core.Call, id string) (*wire.Voucher, error) {
 	v, err := e.offers.Voucher(ctx, *c, id)
 	if err != nil || v.ID != id || v.HolderID == "" {
@@ -204,7 +202,7 @@ func (e *People) heldBy(ctx context.Context, c *core.Call, id string) (*wire.Vou
 	return v, nil
 }
 
-// PortalHistory is the statement of a card of the customer's.
+// PortalHistory lists the transactions of one of the customer's cards.
 func (e *People) PortalHistory(ctx context.Context, c core.Call, s Shopper, id string, p offers.Page) (*wire.List[wire.Transaction], error) {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -216,7 +214,7 @@ func (e *People) PortalHistory(ctx context.Context, c core.Call, s Shopper, id s
 	return e.offers.Transactions(ctx, *call, id, p)
 }
 
-// PortalRedemptions lists what the customer has redeemed, the newest first.
+// PortalRedemptions lists the customer's redemptions, newest first.
 func (e *People) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, p offers.Page) (*wire.List[wire.RedemptionEntry], error) {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -228,7 +226,7 @@ func (e *People) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, 
 	return e.offers.Redemptions(ctx, *call, offers.RedemptionQuery{Page: p, Customer: core.AsShopper(call).ID})
 }
 
-// PortalProfile is what the shop knows of the customer.
+// PortalProfile returns the customer's profile.
 func (e *People) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wire.CustomerAnswer, error) {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -237,7 +235,7 @@ func (e *People) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wi
 	return e.offers.Customer(ctx, *call, core.AsShopper(call).ID)
 }
 
-// PortalConsents keeps what the customer agrees to, and what not.
+// PortalConsents updates the customer's consents.
 func (e *People) PortalConsents(ctx context.Context, c core.Call, s Shopper, said map[string]bool) error {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -246,7 +244,7 @@ func (e *People) PortalConsents(ctx context.Context, c core.Call, s Shopper, sai
 	return e.offers.UpdateConsents(ctx, *call, core.AsShopper(call).ID, said)
 }
 
-// DeletePortalCustomer forgets the customer, who asks for it herself.
+// DeletePortalCustomer erases the customer at their own request.
 func (e *People) DeletePortalCustomer(ctx context.Context, c core.Call, s Shopper) error {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -258,7 +256,7 @@ func (e *People) DeletePortalCustomer(ctx context.Context, c core.Call, s Shoppe
 	return e.endAll(ctx, call, core.Proof(&c.Caller).Entry)
 }
 
-// PortalExport is everything that is known of the customer, for herself.
+// PortalExport exports the customer's personal data.
 func (e *People) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wire.PortalExport, error) {
 	call, err := e.entered(ctx, &c, &s)
 	if err != nil {
@@ -288,7 +286,7 @@ func (e *People) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wir
 	})
 }
 
-// exportPagesMax bounds an export to 10,000 entries of a kind: nobody shops that much.
+// exportPagesMax limits an export to 10,000 entries per kind.
 const exportPagesMax = 100
 
 func wholeOf[T any](all *[]T, list func(offers.Page) (*wire.List[T], error)) error {

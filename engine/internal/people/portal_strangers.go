@@ -10,27 +10,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Anybody can ask for a code by mail, for any address. So mails are bounded within triesWithin: to one mailbox, from one
-// network, and for all. Two things keep a customer from being shut out by strangers who use that up:
+// Anyone can request a code for any address, so emails are limited per mailbox, per network and
+// globally within triesWithin. Two rules keep attackers from locking customers out:
 //
-//   - A browser that she has entered from before has counts of its own, as those of the team have.
-//   - When too many ask, mails go on to addresses that customers have. Of all other addresses one half is refused, and
-//     the other half gets the same answer as a customer and no mail: so no answer says that somebody is one.
+//   - A device that has signed in before has its own counters.
+//   - Above the shared limits, known customers still get emails. Half of the other addresses are
+//     rejected and half get a success response but no email, so no response proves that an address
+//     is a customer's.
 
 const (
-	// codesToOneMax is how many mails go to a mailbox for browsers that nobody knows. Each has a code of its own,
-	// with wrongPasswordsMax guesses at a million.
+	// codesToOneMax applies to unknown devices. Each code allows wrongPasswordsMax guesses out of a
+	// million.
 	codesToOneMax = 5
-	// codesOfNetworkMax is for a network, codesOfUnknownMax for all whose network nobody can tell (--trusted-proxies),
-	// and codesMax for all together.
+	// codesOfNetworkMax is per network, codesOfUnknownMax is shared by clients of unknown network
+	// (see --trusted-proxies), and codesMax is global.
 	codesOfNetworkMax = 50
 	codesOfUnknownMax = 100
 	codesMax          = 1000
-	// codesMark keeps these counts apart from others.
+	// codesMark namespaces these counters.
 	codesMark = "codes "
 )
 
-// mailbox is an address without what its owner may add to it: buyer+1@ and buyer+2@ are one.
+// mailbox strips the +tag from an address.
 func mailbox(email string) string {
 	at := strings.LastIndexByte(email, '@')
 	if plus := strings.IndexByte(email[:max(0, at)], '+'); plus > 0 {
@@ -39,7 +40,7 @@ func mailbox(email string) string {
 	return email
 }
 
-// crowd has the counts of a network, and of all.
+// crowd returns the network and global counters.
 func (g *signInGuard) crowd(network netip.Prefix) [2]tries {
 	from, all := g.of(codesMark+"of all whose network is unknown", netip.Prefix{}, ""), g.of(codesMark+"of all", netip.Prefix{}, "")
 	from.most, all.most = codesOfUnknownMax, codesMax
@@ -49,7 +50,8 @@ func (g *signInGuard) crowd(network netip.Prefix) [2]tries {
 	return [2]tries{from, all}
 }
 
-// mayHaveCode counts a mail with a code, and refuses it if there were too many. late reports that it must not be waited for.
+// mayHaveCode rate limits sign-in code emails. If late is set, the response must not wait for the
+// email.
 func (e *People) mayHaveCode(c *core.Call, email string, s *Shopper) (late, sent bool, err error) {
 	device := e.knownDevice(portalMailMark+mailbox(email), s.Device)
 	one := e.signIns.of(codesMark+mailbox(email), netip.Prefix{}, device)
@@ -80,7 +82,7 @@ func (e *People) mayHaveCode(c *core.Call, email string, s *Shopper) (late, sent
 	return true, isCustomer, nil
 }
 
-// CustomerDevice is what a browser keeps after a customer with the address has entered: see Shopper.
+// CustomerDevice returns the device token to store in the browser after sign-in. See Shopper.
 func (e *People) CustomerDevice(email string) string {
 	return e.newDevice(portalMailMark + mailbox(foldEmail(email)))
 }

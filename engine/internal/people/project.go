@@ -26,8 +26,7 @@ func (e *People) Project(ctx context.Context, c core.Call) (*wire.Project, error
 	return e.renderProject(offers.ProjectOf(&c, v)), nil
 }
 
-// UpdateProject changes settings of the caller's project. When it returns, redemptions
-// follow.
+// UpdateProject updates the project's settings. They apply to redemptions once it returns.
 func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.ProjectUpdate) (*wire.Project, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -78,7 +77,7 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 	return e.renderProject(e.core.Catalog.View().Project(c.Caller.Project)), nil
 }
 
-// checkFixed refuses another value for what a project was made with: who sends it would rely on it.
+// checkFixed rejects changes to settings that are fixed at creation.
 func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error {
 	const fixed = "is fixed when a project is created: create a new one with scrip projects create"
 	switch {
@@ -90,7 +89,7 @@ func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error
 	return nil
 }
 
-// patchSettings adds to body what the request says of limits, reservations and stacks.
+// patchSettings adds the requested limit, reservation and stacking settings to body.
 func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *catalog.UpdateProject) (err error) {
 	if err := e.offers.CheckZone(c, wire.KeyInvalidPayload, "time_zone", req.TimeZone.Value); err != nil {
 		return err
@@ -105,7 +104,7 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
 		return core.Field(c, wire.KeyInvalidPayload, "card_sales_a_day", "must be an amount above 0, or null for none")
 	}
-	if strings.ContainsFunc(req.DisplayName.Value, unicode.IsControl) { // it stands in the subject of mails
+	if strings.ContainsFunc(req.DisplayName.Value, unicode.IsControl) { // used in email subjects
 		return core.Field(c, wire.KeyInvalidPayload, "display_name", "is too long, or has control characters")
 	}
 	body.DisplayName = offers.PatchOf(req.DisplayName)
@@ -115,7 +114,8 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	body.QuestionsStop = offers.PatchOf(req.QuestionsStopImports)
 	body.CancelRollsBack = offers.PatchOf(req.CancelRollsBack)
 	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && offers.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
-		body.SessionsTakeOver = catalog.Set(on) // not where it stays off: clients send back what they have read, and older nodes do not know it
+		// omitted if still off: clients echo it, and older nodes cannot decode it
+		body.SessionsTakeOver = catalog.Set(on)
 	}
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
 		return err
@@ -130,8 +130,8 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	return err
 }
 
-// patchDefaults adds to body whose defaults hold, and makes p the project as it is then. What stays as it is is left
-// out: clients send back all that they have read, and older nodes do not know the setting.
+// patchDefaults applies a change of defaults to body and p. An unchanged value is omitted: clients
+// echo it, and older nodes cannot decode it.
 func patchDefaults(p *catalog.Project, said string, body *catalog.UpdateProject) {
 	if said == "" || said == offers.DefaultsShown(p) {
 		return
@@ -142,10 +142,9 @@ func patchDefaults(p *catalog.Project, said string, body *catalog.UpdateProject)
 	body.Stacking.NoEffect = catalog.Set(offers.DefaultsOf(p).NoEffect)
 }
 
-// rollbackWindowSecondsMax is ten years: longer is none.
+// rollbackWindowSecondsMax is ten years.
 const rollbackWindowSecondsMax = 10 * 366 * 24 * 3600
 
-// sessionsPerCustomer is how many sessions a customer may have open.
 func sessionsPerCustomer(p *catalog.Project) int64 {
 	return cmp.Or(p.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
 }

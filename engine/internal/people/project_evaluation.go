@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// patchEvaluation adds to body by which rules discounts are computed. What stays as it is is left out: clients send back all
-// that they have read, and older nodes do not know these settings.
+// patchEvaluation adds discount evaluation settings to body. Unchanged values are omitted: clients
+// echo them, and older nodes cannot decode them.
 func (e *People) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
 	switch n, ok := req.Evaluation.Get(); {
 	case !ok || n == offers.EvaluationOf(p):

@@ -14,11 +14,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Projects share a cluster and nothing else: a code of one does not exist in another. The team is one
-// for all of them. Who governs them are people who have signed in, management keys, and ADMIN keys of
-// the first project.
+// Projects share only the cluster and the team. Signed-in members, management keys and ADMIN keys
+// of the first project have cross-project access.
 
-// governs reports whether a caller is there for all projects.
+// governs reports whether a caller has cross-project access.
 func (e *People) governs(v catalog.View, c *core.Caller) bool {
 	if c.Staff != 0 || c.Key == 0 {
 		return true
@@ -28,7 +27,8 @@ func (e *People) governs(v catalog.View, c *core.Caller) bool {
 	return k != nil && ok && k.Project == first.Ordinal && c.Role == core.RoleAdmin && c.Limits == 0
 }
 
-// mayGovern is MayAdminister for what all projects share, which is stored in the first one.
+// mayGovern is MayAdminister for shared resources. It switches c to the first project, which stores
+// them.
 func (e *People) mayGovern(ctx context.Context, c *core.Call) error {
 	if err := e.offers.MayAdminister(ctx, c); err != nil {
 		return err
@@ -42,7 +42,7 @@ func (e *People) mayGovern(ctx context.Context, c *core.Call) error {
 	return nil
 }
 
-// InProject is the caller in another project, if she may work there.
+// InProject returns the caller scoped to another project, if permitted.
 func (e *People) InProject(c core.Caller, ref string) (core.Caller, bool) {
 	v := e.core.Catalog.View()
 	p, ok := v.ProjectByRef(ref)
@@ -57,7 +57,7 @@ func (e *People) InProject(c core.Caller, ref string) (core.Caller, bool) {
 	return c, true
 }
 
-// Projects lists those that the caller may work in.
+// Projects lists the projects that the caller can access.
 func (e *People) Projects(ctx context.Context, c core.Call) (*wire.List[wire.ManagedProject], error) {
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func (e *People) ManagedProject(ctx context.Context, c core.Call) (*wire.Managed
 	return manageProject(offers.ProjectOf(&c, e.core.Catalog.View())), nil
 }
 
-// CreateProject makes a project with its first ADMIN key, whose secret is in the answer and nowhere else.
+// CreateProject creates a project and its first ADMIN key. Only this response contains the secret.
 func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
 	if err := e.mayGovern(ctx, &c); err != nil {
 		return nil, err
@@ -96,7 +96,8 @@ func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 	if _, err := coupon.ParseCurrency(currency); err != nil {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", err.Error())
 	}
-	settings, err := e.projectSettings(&c, &catalog.Project{}, req) // checked before the project is there
+	// validate before creating the project
+	settings, err := e.projectSettings(&c, &catalog.Project{}, req)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +115,7 @@ func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 	}
 	inside := c
 	inside.Caller.Project, inside.Key = reply.Ordinal, ""
-	if len(e.core.Catalog.View().Keys(reply.Ordinal)) > 0 { // a retry: who made the project has the key
+	if len(e.core.Catalog.View().Keys(reply.Ordinal)) > 0 { // retry: the key was already issued
 		return manageProject(e.core.Catalog.View().Project(reply.Ordinal)), nil
 	}
 	settings.Project = reply.Ordinal
@@ -177,10 +178,10 @@ func (e *People) putSettings(ctx context.Context, c *core.Call, body *catalog.Up
 	return manageProject(e.core.Catalog.View().Project(body.Project)), nil
 }
 
-// managedActs are their names of what public keys may do, in the order of the fields.
+// managedActs lists public key permissions in the order of the request's fields.
 var managedActs = [...]string{offers.AllowRedeem, offers.AllowPublish, offers.AllowUpdateCustomer, offers.AllowTrack}
 
-// projectSettings is what a request changes of a project, in the catalog's form.
+// projectSettings converts a request to a catalog update.
 func (e *People) projectSettings(c *core.Call, p *catalog.Project, req *wire.ManagedProjectPut) (*catalog.UpdateProject, error) {
 	if err := e.offers.CheckZone(c, wire.KeyInvalidPayload, "timezone", req.Timezone.Value); err != nil {
 		return nil, err

@@ -17,34 +17,32 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Public keys are for pages in shoppers' browsers, where everybody can read them. So a
-// public key is no proof of anything:
+// Public keys are embedded in web pages and prove nothing:
 //
-//   - It has the role CLIENT, which every other method refuses, and does what the project
-//     allows public keys to do.
-//   - What it says of a customer says who is meant, not that it is true. A code with a
-//     holder opens for a token that the shop's server has fetched for that customer, or for
-//     the customer's id, which is random. A source id or an e-mail address can be guessed.
-//   - Every refused code gets the same answer, unless the caller may know the code anyway:
-//     see offers/public.go.
+//   - They have the role CLIENT, which all other methods reject, and only the permissions that the
+//     project grants.
+//   - Customer data sent with them is unverified. An owned code requires a customer token or the
+//     customer's random ID, since source IDs and email addresses are guessable.
+//   - All declined codes get the same response unless the caller is entitled to see the code; see
+//     package offers.
 
-// Shopper is what a request with a public key has besides its Call.
+// Shopper holds the client details of a public key request.
 type Shopper struct {
-	// Token is what CustomerToken gave, and proves who the customer is; empty for no proof.
+	// Token comes from CustomerToken and authenticates the customer. It may be empty.
 	Token string
-	// Network is that of the client; the zero value where it is not known.
+	// Network is the client's network, or zero if unknown.
 	Network netip.Prefix
-	// Device is what CustomerDevice gave to the same browser when the customer has entered.
+	// Device is the token from CustomerDevice, if any.
 	Device string
 }
 
-// AuthenticatePublic finds who the id and the token of a public key belong to.
+// AuthenticatePublic returns the caller for a public key.
 func (e *People) AuthenticatePublic(appID, token []byte) (core.Caller, bool) {
 	return e.authenticate(appID, token, catalog.ClientKey)
 }
 
-// OriginAllowed reports whether pages of an origin may use public keys of a project, which
-// it has named them for; project 0 is any. Before a browser sends a key it asks without one.
+// OriginAllowed reports whether a project allows public keys from origin. Project 0 matches any,
+// for CORS preflights, which carry no key.
 func (e *People) OriginAllowed(project uint32, origin []byte) bool {
 	v := e.core.Catalog.View()
 	if project != 0 {
@@ -59,7 +57,7 @@ func (e *People) OriginAllowed(project uint32, origin []byte) bool {
 	return false
 }
 
-// PublicOrigins are the origins that projects name.
+// PublicOrigins returns the allowed origins of all active projects.
 func (e *People) PublicOrigins() (all []string) {
 	for _, p := range e.core.Catalog.View().Projects() {
 		if p.Active {
@@ -69,8 +67,8 @@ func (e *People) PublicOrigins() (all []string) {
 	return all
 }
 
-// AsShopper is the call with which the engine carries out what a public key asks for. act
-// is what the project must allow; empty for what every public key may do.
+// asShopper returns the internal call that executes a public key request. act is the required
+// permission, or "" for none.
 func (e *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, error) {
 	if core.Proof(&c.Caller).Entry != nil {
 		return e.asEntered(c, s)
@@ -101,21 +99,19 @@ func (e *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, er
 	return &own, nil
 }
 
-// A customer token is not stored: it is what it says, signed with the key that signs bearer
-// tokens.
+// Customer tokens are stateless and signed with the bearer token key.
 //
-//	customer id, 21 characters | project u32 | expiry i64 | HMAC-SHA-256 32 bytes
+//	customer ID, 21 characters | project u32 | expiry i64 | HMAC-SHA-256 32 bytes
 const (
 	customerTokenPrefix = "sct_"
 	customerTokenSaid   = len(coupon.PrefixCustomer) + 16 + 4 + 8
-	// customerTokenSeconds is how long one lasts unless the caller says otherwise: as long
-	// as a bearer token. The most is a day.
+	// customerTokenSeconds is the default lifetime.
 	customerTokenSeconds    = core.BearerSeconds
 	customerTokenSecondsMax = 24 * 3600
 )
 
-// CustomerToken makes a token with which a page can prove to public keys which customer it
-// is open for. The shop's server asks for it when it knows who has logged in.
+// CustomerToken issues a token that authenticates a customer in public key requests. The shop's
+// server requests it after login.
 func (e *People) CustomerToken(ctx context.Context, c core.Call, ref string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -137,8 +133,8 @@ func (e *People) CustomerToken(ctx context.Context, c core.Call, ref string, req
 		CustomerID: customer.ID, ExpiresAt: wire.Time(expires), Object: "customer_token"}, nil
 }
 
-// openCustomerToken returns whom a token proves. A token that proves nobody is refused, so
-// that the page fetches another one.
+// openCustomerToken returns the token's customer. An invalid token is an error, so that the page
+// fetches a new one.
 func (e *People) openCustomerToken(c *core.Call, v catalog.View, token string) (coupon.ID, error) {
 	if token == "" {
 		return coupon.ID{}, nil

@@ -10,11 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What pages do for a customer beside redeeming. A source id or an e-mail address can be
-// guessed, so whatever is written about a customer, or given to one, needs a customer token.
+// Source IDs and email addresses are guessable, so updating a customer or assigning them a code
+// requires a customer token.
 
-// provenShopper is AsShopper for what only a customer token opens. It counts one act; act "" only
-// reads.
+// provenShopper is asShopper with a required customer token. It counts one action unless act is "",
+// a read.
 func (e *People) provenShopper(c *core.Call, s *Shopper, act string) (*core.Call, error) {
 	call, err := e.asShopper(c, s, act)
 	switch {
@@ -28,7 +28,7 @@ func (e *People) provenShopper(c *core.Call, s *Shopper, act string) (*core.Call
 	return call, e.publicActs.act(call, offers.CustomerName{ID: core.AsShopper(call).Customer}.Mark(), e.core.Clock.UnixMilli())
 }
 
-// PublicVouchers lists what the customer of the token holds.
+// PublicVouchers lists the authenticated customer's codes.
 func (e *People) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q offers.VoucherQuery) (*wire.List[wire.Voucher], error) {
 	call, err := e.provenShopper(&c, &s, "")
 	if err != nil {
@@ -38,9 +38,8 @@ func (e *People) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q o
 	return e.offers.Vouchers(ctx, *call, q)
 }
 
-// PublicPublish gives the customer of the token the one code that each customer gets of a
-// campaign. Only campaigns with join_once are for that: of others, such as one of gift cards, a
-// page could have as many codes as it likes.
+// PublicPublish assigns the authenticated customer a code. The campaign must have join_once;
+// otherwise a page could take unlimited codes.
 func (e *People) PublicPublish(ctx context.Context, c core.Call, s Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error) {
 	call, err := e.provenShopper(&c, &s, offers.AllowPublish)
 	if err != nil {
@@ -51,7 +50,7 @@ func (e *People) PublicPublish(ctx context.Context, c core.Call, s Shopper, camp
 	if !ok || !offers.MayJoin(call, offers.ProjectOf(call, v), joined) {
 		return nil, core.Fail(&c, wire.KeyNoVoucherSuitableForPublishing, "")
 	}
-	// The source_id of a publication is the shop's: a page could take one that the shop needs.
+	// Ignore source_id: a page could claim one that the shop needs.
 	out, err := e.handout.Publish(ctx, *call, &wire.PublicationCreate{Customer: &wire.Customer{ID: core.AsShopper(call).ID},
 		Campaign: &wire.PublishedCampaign{ID: joined.ID}, JoinOnce: true, Channel: req.Channel, Metadata: req.Metadata})
 	if offers.IsPublishingRefused(err) {
@@ -60,8 +59,8 @@ func (e *People) PublicPublish(ctx context.Context, c core.Call, s Shopper, camp
 	return out, err
 }
 
-// PublicQualify is Qualify for public keys. What a customer holds it shows for a token alone, and
-// of campaigns those of which a page can get a code.
+// PublicQualify is Qualify for public keys. It lists owned codes only with a token, and only
+// claimable campaigns.
 func (e *People) PublicQualify(ctx context.Context, c core.Call, s Shopper, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	call, err := e.shopperAsks(&c, &s, &req.Cart, "")
 	if err != nil {
@@ -70,7 +69,7 @@ func (e *People) PublicQualify(ctx context.Context, c core.Call, s Shopper, req 
 	return e.offers.Qualify(ctx, *call, req)
 }
 
-// PublicPromotionTiers lists the tiers that are on now, without what became of them.
+// PublicPromotionTiers lists the available tiers, without usage or limits.
 func (e *People) PublicPromotionTiers(ctx context.Context, c core.Call, s Shopper, p offers.Page) (*wire.List[wire.PromotionTier], error) {
 	call, err := e.asShopper(&c, &s, "")
 	if err != nil {
@@ -86,7 +85,7 @@ func (e *People) PublicPromotionTiers(ctx context.Context, c core.Call, s Shoppe
 	return list, nil
 }
 
-// PublicCustomer adds to the profile of the customer of the token.
+// PublicCustomer updates the authenticated customer's profile.
 func (e *People) PublicCustomer(ctx context.Context, c core.Call, s Shopper, req *wire.Customer) (*wire.CustomerAnswer, error) {
 	call, err := e.provenShopper(&c, &s, offers.AllowUpdateCustomer)
 	if err != nil {
@@ -104,7 +103,7 @@ func (e *People) PublicCustomer(ctx context.Context, c core.Call, s Shopper, req
 	return e.offers.PutCustomer(ctx, *call, &said)
 }
 
-// PublicConsents lists what customers can agree to.
+// PublicConsents lists the consent definitions.
 func (e *People) PublicConsents(ctx context.Context, c core.Call, s Shopper) (*wire.Consents, error) {
 	call, err := e.asShopper(&c, &s, "")
 	if err != nil {
@@ -113,7 +112,7 @@ func (e *People) PublicConsents(ctx context.Context, c core.Call, s Shopper) (*w
 	return e.offers.Consents(ctx, *call)
 }
 
-// PublicUpdateConsents keeps what the customer of the token agrees to. ref names the same customer.
+// PublicUpdateConsents updates the consents of the authenticated customer, whom ref must identify.
 func (e *People) PublicUpdateConsents(ctx context.Context, c core.Call, s Shopper, ref string, said map[string]bool) error {
 	call, err := e.provenShopper(&c, &s, offers.AllowUpdateCustomer)
 	if err != nil {
@@ -129,8 +128,8 @@ func (e *People) PublicUpdateConsents(ctx context.Context, c core.Call, s Shoppe
 	return e.offers.UpdateConsents(ctx, *call, known.ID, said)
 }
 
-// keepsNames takes from a profile the names that the customer has, and refuses others: with a
-// name that a page makes up it would get what belongs to whoever has it.
+// keepsNames clears the customer's own identifiers from a profile and rejects any others, which
+// could take over another customer.
 func keepsNames(c *core.Call, said *wire.Customer, known *wire.CustomerAnswer) error {
 	exact := func(text string) string { return text }
 	email := func(text string) string { return coupon.EmailName(text, false) }
@@ -155,7 +154,7 @@ func keepsNames(c *core.Call, said *wire.Customer, known *wire.CustomerAnswer) e
 	return nil
 }
 
-// PublicTrack keeps an event of the customer of the token.
+// PublicTrack records a custom event for the authenticated customer.
 func (e *People) PublicTrack(ctx context.Context, c core.Call, s Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
 	call, err := e.provenShopper(&c, &s, offers.AllowTrack)
 	if err != nil {

@@ -10,19 +10,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What public keys change is bounded for each customer and each network: a page may be a
-// program, and what it redeems, reserves or publishes is gone for others. Nodes tell each other
-// what they have counted: see gossip.go.
+// Changes through public keys are rate limited per customer and network, so that a bot cannot
+// exhaust a campaign. Counts are shared between nodes; see gossip.go.
 
 const (
-	// publicActsWithin is the time in which the acts below are counted.
 	publicActsWithin = time.Hour
-	// customerActsMax is for one customer: nobody pays more carts in an hour.
-	customerActsMax = 60
-	// networkActsMax is for one network, in which a whole office may shop.
+	customerActsMax  = 60
+	// networkActsMax allows for an office behind one address.
 	networkActsMax = 600
-	// actorsMax is how many customers and networks are remembered, at 100 bytes each. When
-	// all places are taken, the counts begin anew.
+	// actorsMax bounds the tracked actors, at 100 bytes each. Reaching it resets all counts.
 	actorsMax = 65_536
 )
 
@@ -33,17 +29,15 @@ type actor struct {
 	network  netip.Prefix
 }
 
-// publicActs counts what actors did.
 type actCounts struct {
-	gossip *gossip // for other nodes; nil where there are none
+	gossip *gossip // nil on a standalone node
 
 	mu    sync.Mutex
 	since int64            // guarded by mu
 	done  map[actor]uint32 // guarded by mu
 }
 
-// act counts one act of a customer, or refuses it. A change in the name of nobody could not
-// be bounded.
+// act counts or rejects one action. Anonymous actions cannot be limited and are rejected.
 func (a *actCounts) act(c *core.Call, customer coupon.Hash, now int64) error {
 	if customer.IsZero() {
 		return core.Field(c, wire.KeyMissingCustomer, "customer", "Changes made with a public key require a customer")
@@ -61,7 +55,7 @@ func (a *actCounts) act(c *core.Call, customer coupon.Hash, now int64) error {
 	return nil
 }
 
-// note counts an act at another node.
+// note counts an action from another node.
 func (a *actCounts) note(project uint32, customer coupon.Hash, network netip.Prefix, now int64) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

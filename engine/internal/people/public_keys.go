@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// patchPublicKeys is what an update of a project says about public keys.
 func patchPublicKeys(c *core.Call, said wire.Opt[wire.PublicKeysUpdate]) (out catalog.PublicKeysPatch, err error) {
 	if said.Null {
 		return catalog.PublicKeysPatch{Origins: catalog.Clear[[]string](), Allow: catalog.Clear[[]string]()}, nil
@@ -37,8 +36,7 @@ func patchPublicKeys(c *core.Call, said wire.Opt[wire.PublicKeysUpdate]) (out ca
 	return catalog.PublicKeysPatch{Origins: offers.PatchOf(origins), Allow: offers.PatchOf(allow)}, nil
 }
 
-// originOf returns an origin as browsers write it, or "" for what is none: a scheme, a host
-// in lower case, and a port that is not the scheme's own.
+// originOf returns the origin with a lowercase host and no default port, or "" if it is invalid.
 func originOf(text string) string {
 	u, err := url.Parse(strings.TrimSuffix(text, "/"))
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || strings.ContainsAny(u.Host, "* ") ||

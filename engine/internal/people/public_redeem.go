@@ -61,8 +61,7 @@ func (e *People) PublicValidateVoucher(ctx context.Context, c core.Call, s Shopp
 	return out, nil
 }
 
-// PublicValidatePromotions is ValidatePromotions for public keys: what applies without a code
-// is no secret.
+// PublicValidatePromotions is ValidatePromotions for public keys. Promotions are not secret.
 func (e *People) PublicValidatePromotions(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	call, err := e.shopperAsks(&c, &s, req, "")
 	if err != nil {
@@ -100,8 +99,7 @@ func (e *People) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req *
 	return nil
 }
 
-// shopperAsks checks what a public key asks, and takes from the request what a page could
-// only claim.
+// shopperAsks authorizes a public key request and strips its unverifiable customer data.
 func (e *People) shopperAsks(c *core.Call, s *Shopper, req *wire.RedeemRequest, act string) (*core.Call, error) {
 	call, err := e.asShopper(c, s, act)
 	switch {
@@ -130,7 +128,7 @@ func (e *People) shopperAsks(c *core.Call, s *Shopper, req *wire.RedeemRequest, 
 	return call, nil
 }
 
-// reserveIf is what a project must allow for a validation.
+// reserveIf returns the permission that a validation requires.
 func reserveIf(req *wire.RedeemRequest) string {
 	if req.Session != nil {
 		return offers.AllowReserve

@@ -19,30 +19,32 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A request is a document of the catalog: what somebody wants, as it is shown to who decides, and the call that does it.
-// Here it is made and read; requests_decide.go has the rest of its life, and offers/release.go says what needs one.
+// An approval request is a catalog document holding the pending change and the call that applies
+// it. Package offers determines which changes require approval.
 
 var requestKind = core.DocumentKind{Kind: catalog.DocumentRequest, Name: "request", Op: core.OpRequest, Invalid: wire.KeyPayloadTooLarge}
 
 const (
-	// requestWaits is how long a request can be decided: over a holiday of one week.
+	// requestWaits outlasts a one-week vacation.
 	requestWaits = 10 * 24 * time.Hour
-	// requestKept is how long it is listed after its last change. The audit log has it for longer.
+	// requestKept runs from the last update. The audit log keeps its entries longer.
 	requestKept = 30 * 24 * time.Hour
-	// releaseLasts is how long what was released can be carried out, and a file be loaded. Its key and its export last a day.
+	// releaseLasts is the time to apply an approved change or download its file. Idempotency keys
+	// and exports last a day.
 	releaseLasts = 23 * time.Hour
-	// requestsWaitingMax bounds those of one person or key, and requestsMax all that a project keeps.
+	// requestsWaitingMax is per requester; requestsMax is per project.
 	requestsWaitingMax = 50
 	requestsMax        = 500
 	reasonCharsMax     = 500
 )
 
-// requestBody is what the catalog keeps. While it waits, its key is a hash of who asks for what, so that a retry finds it.
+// requestBody is a stored approval request. While pending it is keyed by a hash of requester and
+// change, so that retries find it.
 type requestBody struct {
 	Status string    `json:"status"`
 	Need   core.Need `json:"subject"`
 	Reason string    `json:"reason,omitempty"`
-	// Asker and Decider are actors. Person is the member that the asker counts as, 0 if that is not known.
+	// Asker and Decider are actors. Person is the member behind the requester, or 0 if unknown.
 	Asker     uint32 `json:"asker"`
 	Person    uint32 `json:"person,omitempty"`
 	Decider   uint32 `json:"decider,omitempty"`
@@ -51,7 +53,8 @@ type requestBody struct {
 	Result    string `json:"result,omitempty"`
 	Kept      string `json:"kept,omitempty"`
 	SendAgain bool   `json:"send_again,omitempty"`
-	// Call may have codes and addresses. Under this name the audit log leaves it out, and it goes when the request is over.
+	// Call may contain codes and addresses. Its JSON name excludes it from the audit log, and it is
+	// cleared when the request closes.
 	Call *keptCall `json:"secret,omitempty"`
 }
 
@@ -61,7 +64,7 @@ type keptCall struct {
 	File *wire.ExportCreate `json:"file,omitempty"`
 }
 
-// personOf is the member of the team that an actor counts as: herself, or who has made the key. 0 is nobody who is known.
+// personOf returns the member behind an actor (for a key, its creator), or 0 if unknown.
 func personOf(v catalog.View, actor uint32) uint32 {
 	if actor&catalog.ActorStaff != 0 {
 		return actor &^ catalog.ActorStaff
@@ -72,7 +75,8 @@ func personOf(v catalog.View, actor uint32) uint32 {
 	return 0
 }
 
-// Ask makes a request of a call that has just been refused for want of a release. The error names the request.
+// Ask creates an approval request for a call just rejected for lack of approval. The returned error
+// identifies the request.
 func (e *People) Ask(ctx context.Context, c core.Call) error {
 	if err := e.offers.MayEdit(ctx, &c); err != nil {
 		return err
@@ -94,7 +98,7 @@ func (e *People) Ask(ctx context.Context, c core.Call) error {
 	return waits
 }
 
-// AskForFile asks for a file of the free codes of a campaign.
+// AskForFile requests an export of a campaign's unassigned codes.
 func (e *People) AskForFile(ctx context.Context, c core.Call, req *wire.FileRequest) (*wire.Request, error) {
 	m, err := e.offers.CampaignOfFile(ctx, &c, req.CampaignID, core.RoleUser)
 	if err == nil && req.KeepCodes {
@@ -154,7 +158,7 @@ func (e *People) addRequest(ctx context.Context, c *core.Call, body *requestBody
 	return out, nil
 }
 
-// keyOfRequest is the same for the same wish of the same asker, whatever reason she gives.
+// keyOfRequest hashes the requester and the change, ignoring the reason.
 func keyOfRequest(body *requestBody) (string, error) {
 	what := []any{body.Asker, &body.Need}
 	if body.Call != nil {
@@ -180,7 +184,7 @@ func (e *People) roomForRequest(c *core.Call, body *requestBody) error {
 	return nil
 }
 
-// putRequest writes a request, if old is still what the catalog has. Otherwise the error is one that core.IsOvertaken knows.
+// putRequest stores a request if old is current. On conflict the error satisfies core.IsOvertaken.
 func (e *People) putRequest(ctx context.Context, c *core.Call, old *catalog.Document, body *requestBody) (*catalog.Document, error) {
 	put := &catalog.PutDocument{Document: old.Ordinal, Basis: old.Version}
 	if body.Status == wire.RequestWaiting || body.Status == wire.RequestReleased {
@@ -192,14 +196,14 @@ func (e *People) putRequest(ctx context.Context, c *core.Call, old *catalog.Docu
 	if put.Body, err = json.Marshal(body); err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	// Who decides adds her answer.
+	// Leave space for the decision.
 	if body.Status == wire.RequestWaiting && len(put.Body) > catalog.RawBytesMax-answerBytesMax {
 		return nil, core.Fail(c, wire.KeyPayloadTooLarge, "The change is too large for an approval request: split it up")
 	}
 	return e.core.PutDocument(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, requestKind, put.Body, put)
 }
 
-// answerBytesMax is reasonCharsMax as JSON may write them, and room for the rest of a decision.
+// answerBytesMax fits reasonCharsMax JSON-escaped characters and the other decision fields.
 const answerBytesMax = 6*reasonCharsMax + 500
 
 // eachRequest visits the requests of a project, the oldest first.
@@ -214,7 +218,7 @@ func (e *People) eachRequest(project uint32, visit func(*catalog.Document, *requ
 	}
 }
 
-// deciders are the owners and admins who can sign in, but for one.
+// deciders returns the active owners and admins, excluding one member.
 func (e *People) deciders(but uint32) (all []*catalog.Document) {
 	e.core.Catalog.View().EachDocument(e.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
 		if role := e.roleOf(d); d.Ordinal != but && (role == staff.Owner || role == staff.Admin) {
@@ -224,10 +228,10 @@ func (e *People) deciders(but uint32) (all []*catalog.Document) {
 	return all
 }
 
-// Deciders counts the people who can release.
+// Deciders returns the number of approvers.
 func (e *People) Deciders() int { return len(e.deciders(0)) }
 
-// roleOf is 0 for somebody who cannot sign in.
+// roleOf returns 0 for a member who cannot sign in.
 func (e *People) roleOf(member *catalog.Document) staff.Role {
 	if member == nil {
 		return 0
@@ -240,7 +244,7 @@ func (e *People) roleOf(member *catalog.Document) staff.Role {
 	return role
 }
 
-// mailAbout tells a member of a request, if there is a mail server.
+// mailAbout notifies a member of a request, if email is available.
 func (e *People) mailAbout(ctx context.Context, c *core.Call, to *catalog.Document, template, who string, r *wire.Request) {
 	if !e.SendsMail() || e.roleOf(to) == 0 {
 		return
@@ -256,7 +260,7 @@ func (e *People) mailAbout(ctx context.Context, c *core.Call, to *catalog.Docume
 	}
 }
 
-// Requests lists those that the caller may see, the newest first.
+// Requests lists the approval requests visible to the caller, newest first.
 func (e *People) Requests(ctx context.Context, c core.Call) (*wire.Requests, error) {
 	if _, err := e.Project(ctx, c); err != nil {
 		return nil, err
@@ -274,7 +278,7 @@ func (e *People) Requests(ctx context.Context, c core.Call) (*wire.Requests, err
 	return out, nil
 }
 
-// Request reads a request.
+// Request returns an approval request.
 func (e *People) Request(ctx context.Context, c core.Call, id string) (*wire.Request, error) {
 	d, _, err := e.findRequest(ctx, &c, id, core.RoleViewer)
 	if err != nil {
@@ -297,12 +301,12 @@ func (e *People) findRequest(ctx context.Context, c *core.Call, id, role string)
 	return d, &own, nil
 }
 
-// seesRequest reports who has asked, or may read what others do.
+// seesRequest reports whether the caller is the requester or may read the audit log.
 func (e *People) seesRequest(c *core.Call, body *requestBody) bool {
 	return e.core.Actor(c) == body.Asker || c.Caller.Role == core.RoleAdmin && c.Caller.May(staff.Audit, staff.Read)
 }
 
-// named shows an actor. People work together by name; a key that is no admin's learns nothing of who works in the shop.
+// named renders an actor. Non-admin keys do not see other actors' names.
 func (e *People) named(c *core.Call, actor uint32) wire.Actor {
 	v := e.core.Catalog.View()
 	reader := e.offers.Default()
@@ -343,7 +347,7 @@ func (e *People) renderRequest(c *core.Call, d *catalog.Document) *wire.Request 
 	return out
 }
 
-// statusOf is that of the body, or what time and other changes have made of it.
+// statusOf returns the effective status, accounting for expiry and later changes.
 func (e *People) statusOf(d *catalog.Document, body *requestBody) string {
 	v := e.core.Catalog.View()
 	now, m := e.core.DayOf(v), v.Campaign(body.Need.Campaign)
@@ -361,7 +365,6 @@ func (e *People) statusOf(d *catalog.Document, body *requestBody) string {
 
 const askerIsGone = "The requester no longer has access"
 
-// answerOf goes with statusOf.
 func answerOf(body *requestBody, status string) string {
 	if body.Status == wire.RequestWaiting && status == wire.RequestFailed {
 		return askerIsGone
@@ -369,7 +372,7 @@ func answerOf(body *requestBody, status string) string {
 	return body.Answer
 }
 
-// RequestedFile returns the id of the export that a request has led to: for who has asked, and nobody else.
+// RequestedFile returns the ID of an approved export, to its requester only.
 func (e *People) RequestedFile(ctx context.Context, c core.Call, id string) (export string, err error) {
 	_, body, err := e.findRequest(ctx, &c, id, core.RoleViewer)
 	switch {

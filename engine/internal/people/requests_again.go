@@ -10,10 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Who asks to change a campaign and to start it wants both, but the release of one outdates the other. So the other is asked
-// for again in her name. It is a new request: who still has the old one before her eyes cannot release what she has not seen.
+// If one user requests both to edit and to start a campaign, approving either makes the other
+// stale. The other is resubmitted as a new request, so that an approver viewing the old one cannot
+// approve an unseen change.
 
-// companionsOf are the waiting requests that belong to one which is about to be done.
+// companionsOf returns the pending requests to resubmit once the approved one is applied.
 func (e *People) companionsOf(project uint32, released *requestBody) (all []*requestBody) {
 	if !editsCampaign(released) {
 		return nil
@@ -36,7 +37,7 @@ func startsCampaign(body *requestBody) bool {
 	return slices.ContainsFunc(body.Need.Changes, func(c wire.RequestChange) bool { return c.Field == "active" && string(c.After) == "true" })
 }
 
-// askAgain asks for the companions of what was done, as the campaign is now. Where that fails they stay outdated, which their asker sees.
+// askAgain resubmits companions against the current campaign. On failure they remain visibly stale.
 func (e *People) askAgain(ctx context.Context, project uint32, done *requestBody, companions []*requestBody) {
 	for _, old := range companions {
 		v := e.core.Catalog.View()
@@ -45,7 +46,7 @@ func (e *People) askAgain(ctx context.Context, project uint32, done *requestBody
 		}
 		c := core.OwnCall(project)
 		c.Key, c.Ask = old.Call.Key, &core.Ask{Reason: old.Reason, Again: old.Call.Repeat}
-		_, err := e.repeatAsAsker(ctx, &c, old) // it is refused, since the version is another one, and notes what it would do now
+		_, err := e.repeatAsAsker(ctx, &c, old) // fails on the version mismatch, but records the new pending change
 		if need := core.NeedOf(&c); need != nil && need.Kind != "" {
 			core.Proof(&c.Caller).Release = nil
 			_, err = e.addRequest(ctx, &c, &requestBody{Need: *need, Reason: old.Reason, Call: old.Call})

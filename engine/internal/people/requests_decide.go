@@ -16,19 +16,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A decision replaces the document that was read, so of two at once one is written. What was released is then carried out under
-// one idempotency key: by who has released it, and after a crash by the node that leads. Both may, and it is done once (P3).
+// Decisions use compare-and-swap, so one of two concurrent decisions wins. The approver's request
+// applies the change, or the leader does after a crash. Both use one idempotency key, so it is
+// applied once (P3).
 
-// Repeater makes a call of the API once more, and returns the id in its answer.
+// Repeater replays an API call and returns the ID in its response.
 type Repeater func(ctx context.Context, c core.Call, again *core.Repeat) (id string, err error)
 
-// RepeatBy has what is released carried out from now on. Without it that waits.
+// RepeatBy sets the function that applies approved changes. They wait until it is set.
 func (e *People) RepeatBy(by Repeater) { e.repeater.Store(&by) }
 
-// requestsEvery is how often the node that leads looks for what was released and is not done.
+// requestsEvery is how often the leader polls for unapplied approvals.
 const requestsEvery = 5 * time.Second
 
-// mayDecide refuses who is no owner or admin, and who has asked.
+// mayDecide requires an owner or admin other than the requester.
 func (e *People) mayDecide(c *core.Call, body *requestBody) error {
 	v := e.core.Catalog.View()
 	person := personOf(v, e.core.Actor(c))
@@ -45,7 +46,7 @@ func (e *People) mayDecide(c *core.Call, body *requestBody) error {
 	return nil
 }
 
-// ReleaseRequest says yes, and does what was asked for, once.
+// ReleaseRequest approves a request and applies its change once.
 func (e *People) ReleaseRequest(ctx context.Context, c core.Call, id string) (*wire.Request, error) {
 	d, err := e.decide(ctx, &c, id, wire.RequestReleased, "")
 	if err != nil {
@@ -61,7 +62,7 @@ func (e *People) ReleaseRequest(ctx context.Context, c core.Call, id string) (*w
 	return out, nil
 }
 
-// DeclineRequest says no.
+// DeclineRequest rejects an approval request.
 func (e *People) DeclineRequest(ctx context.Context, c core.Call, id string, req *wire.RequestDecline) (*wire.Request, error) {
 	d, err := e.decide(ctx, &c, id, wire.RequestDeclined, req.Reason)
 	if err != nil {
@@ -70,13 +71,13 @@ func (e *People) DeclineRequest(ctx context.Context, c core.Call, id string, req
 	return e.renderRequest(&c, d), nil
 }
 
-// WithdrawRequest takes back what the caller has asked for.
+// WithdrawRequest withdraws the caller's own request.
 func (e *People) WithdrawRequest(ctx context.Context, c core.Call, id string) error {
 	_, err := e.decide(ctx, &c, id, wire.RequestWithdrawn, "")
 	return err
 }
 
-// decide ends the wait of a request. Who says the same again gets what she has decided.
+// decide resolves a pending request. It is idempotent for the same actor and decision.
 func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer string) (*catalog.Document, error) {
 	for range core.EditAttemptsMax {
 		d, body, err := e.findRequest(ctx, c, id, core.RoleViewer)
@@ -118,8 +119,8 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 	return nil, core.Fail(c, wire.KeyUnavailable, "The request was modified concurrently; try again")
 }
 
-// countAnew has a request for a file say how many codes are free now. With more than were asked for it is outdated.
-// With none it goes on waiting: codes may become free again.
+// countAnew recounts the free codes of an export request. A higher count makes it stale; with none
+// it stays pending, since codes may be freed.
 func (e *People) countAnew(c *core.Call, body *requestBody) error {
 	v := e.core.Catalog.View()
 	m := v.Campaign(body.Need.Campaign)
@@ -143,7 +144,7 @@ func (e *People) tellAsker(ctx context.Context, c *core.Call, d *catalog.Documen
 	}
 }
 
-// carryOut does what was released, and writes down what came of it. After an error it is still to be done.
+// carryOut applies an approved change and records the outcome. After an error it must be retried.
 func (e *People) carryOut(ctx context.Context, d *catalog.Document) (*catalog.Document, error) {
 	known, ok := e.requests.Of(d)
 	if !ok || known.SendAgain || e.statusOf(d, known) != wire.RequestReleased {
@@ -179,7 +180,7 @@ func (e *People) carryOut(ctx context.Context, d *catalog.Document) (*catalog.Do
 	return over, err
 }
 
-// doReleased makes the call with the rights that the asker has now. A file is made by who gives it.
+// doReleased runs the call with the requester's current permissions. Exports run as the approver.
 func (e *People) doReleased(ctx context.Context, d *catalog.Document, body *requestBody) (result string, err error) {
 	c := core.OwnCall(d.Project)
 	c.Key = cmp.Or(body.Call.Key, d.ID)
@@ -195,7 +196,8 @@ func (e *People) doReleased(ctx context.Context, d *catalog.Document, body *requ
 	return e.repeatAsAsker(ctx, &c, body)
 }
 
-// repeatAsAsker makes c the asker's, and makes her call. It does nothing unless that is the change which the request shows.
+// repeatAsAsker switches c to the requester and replays the call, which has no effect unless it
+// matches the approved change.
 func (e *People) repeatAsAsker(ctx context.Context, c *core.Call, body *requestBody) (result string, err error) {
 	repeat := e.repeater.Load()
 	if repeat == nil {
@@ -215,7 +217,8 @@ func (e *People) repeatAsAsker(ctx context.Context, c *core.Call, body *requestB
 	return (*repeat)(ctx, *c, &body.Call.Repeat)
 }
 
-// SentAgain reports that the call brings a file which was released. It gets the key of the request, so the file makes one job.
+// SentAgain reports whether the call uploads an approved file. If so, it sets the request ID as
+// idempotency key, so the file creates one job.
 func (e *People) SentAgain(c *core.Call, n *core.Need) (released bool) {
 	now := e.core.DayOf(e.core.Catalog.View())
 	e.eachRequest(c.Caller.Project, func(d *catalog.Document, body *requestBody) {
@@ -227,7 +230,8 @@ func (e *People) SentAgain(c *core.Call, n *core.Need) (released bool) {
 	return released
 }
 
-// JobBegun ends the request whose file has been sent again. If that fails it expires, and its key still makes no second job.
+// JobBegun completes the request for a re-uploaded file. On failure the request expires; its key
+// still prevents a second job.
 func (e *People) JobBegun(ctx context.Context, c *core.Call, job string) {
 	r := core.Proof(&c.Caller).Release
 	if r == nil {
@@ -243,7 +247,7 @@ func (e *People) JobBegun(ctx context.Context, c *core.Call, job string) {
 	}
 }
 
-// runRequests carries out what a node has left undone, and tidies.
+// runRequests applies outstanding approvals and prunes requests.
 func (e *People) runRequests(ctx context.Context) {
 	t := time.NewTicker(requestsEvery)
 	defer t.Stop()
@@ -266,7 +270,8 @@ func (e *People) runRequests(ctx context.Context) {
 	}
 }
 
-// tidyRequests writes down which wait no more, and forgets old ones: as many as make room for some more.
+// tidyRequests persists effective statuses and deletes old closed requests, freeing the given
+// number of slots.
 func (e *People) tidyRequests(ctx context.Context, project uint32, room int) error {
 	var failed []error
 	c, v := core.OwnCall(project), e.core.Catalog.View()
@@ -288,7 +293,7 @@ func (e *People) tidyRequests(ctx context.Context, project uint32, room int) err
 	return cmp.Or(failed...)
 }
 
-// patchReleases adds to body what the request says of releases. More can be asked for only while two people can release.
+// patchReleases adds approval settings to body. Tightening them requires two approvers.
 func (e *People) patchReleases(c *core.Call, said wire.Opt[wire.ReleasesUpdate], body *catalog.UpdateProject) error {
 	was := offers.ProjectOf(c, e.core.Catalog.View()).Releases
 	now, req := was, &said.Value
@@ -316,13 +321,13 @@ func (e *People) patchReleases(c *core.Call, said wire.Opt[wire.ReleasesUpdate],
 	if slices.Contains(stricter, true) && e.Deciders() < 2 {
 		return core.Field(c, wire.KeyInvalidPayload, "releases", "needs two owners or admins who can sign in")
 	}
-	if now != was { // clients send back what they have read, and older nodes do not know it
+	if now != was { // clients echo the setting, and older nodes cannot decode it
 		body.Releases = catalog.Set(now)
 	}
 	return nil
 }
 
-// makerOf is the person that a key will count as which the caller makes. While older nodes would not know it, that is nobody.
+// makerOf returns the member to record as a new key's creator, or 0 while older nodes remain.
 func (e *People) makerOf(ctx context.Context, c *core.Call) (uint32, error) {
 	person := personOf(e.core.Catalog.View(), e.core.Actor(c))
 	switch err := e.core.VersionFor(ctx, catalog.Since(&catalog.CreateKey{Maker: person})); {

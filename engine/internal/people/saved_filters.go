@@ -14,29 +14,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Filters of lists that members of the team have named are documents beside the members: each is of a
-// project, and of one member or of all.
+// Saved filters are stored with the team. Each applies to one project and is private or shared.
 
 var savedFilterKind = core.DocumentKind{Kind: catalog.DocumentSavedFilter, Name: "saved filter", Op: core.OpSavedFilter, Invalid: wire.KeyInvalidPayload}
 
-// savedFiltersMax bounds those of a member, and those that all share, over all projects.
+// savedFiltersMax applies per member and to the shared set, across projects.
 const savedFiltersMax = 200
 
 type savedFilter struct {
 	Project uint32 `json:"project"`
-	Member  uint32 `json:"member"` // who has named it
+	Member  uint32 `json:"member"` // creator
 	Shared  bool   `json:"shared,omitempty"`
 	Name    string `json:"name"`
 	List    string `json:"list"`
 	Query   string `json:"query,omitempty"`
 }
 
-// isOf reports that a member finds it.
 func (f *savedFilter) isOf(member *catalog.Document) bool {
 	return f.Shared || f.Member == member.Ordinal
 }
 
-// SavedFilters lists the filters of a project that who asks finds there, hers before those of others.
+// SavedFilters lists a project's filters visible to the caller, their own first.
 func (e *People) SavedFilters(_ context.Context, c core.Call, project string) (*wire.List[wire.SavedFilter], error) {
 	_, member, err := e.ofStaff(&c)
 	if err != nil {
@@ -62,7 +60,7 @@ func (e *People) SavedFilters(_ context.Context, c core.Call, project string) (*
 	return out, nil
 }
 
-// projectOfFilter finds a project by its id; "" is the one that the console begins with.
+// projectOfFilter finds a project by ID; "" selects the console's default.
 func (e *People) projectOfFilter(c *core.Call, id string) (*catalog.Project, error) {
 	v := e.core.Catalog.View()
 	if id == "" {
@@ -75,7 +73,7 @@ func (e *People) projectOfFilter(c *core.Call, id string) (*catalog.Project, err
 	return p, nil
 }
 
-// PutSavedFilter names a filter, or replaces the one of the same list and name.
+// PutSavedFilter saves a filter, replacing any with the same list and name.
 func (e *People) PutSavedFilter(ctx context.Context, c core.Call, req *wire.SavedFilterPut) (*wire.SavedFilter, error) {
 	_, member, err := e.ofStaff(&c)
 	if err != nil {
@@ -123,7 +121,7 @@ func (e *People) PutSavedFilter(ctx context.Context, c core.Call, req *wire.Save
 	return renderSavedFilter(d, &f, member), nil
 }
 
-// DeleteSavedFilter forgets a filter. Those of others an owner or an admin can forget.
+// DeleteSavedFilter deletes a filter. Owners and admins may delete other members' shared filters.
 func (e *People) DeleteSavedFilter(ctx context.Context, c core.Call, id string) error {
 	_, member, err := e.ofStaff(&c)
 	if err != nil {
@@ -140,7 +138,7 @@ func (e *People) DeleteSavedFilter(ctx context.Context, c core.Call, id string) 
 	return e.core.DeleteDocument(ctx, &c, savedFilterKind, d.ID)
 }
 
-// dropSavedFilters forgets those of a member who has left that nobody else finds.
+// dropSavedFilters deletes a removed member's private filters.
 func (e *People) dropSavedFilters(ctx context.Context, c *core.Call, member *catalog.Document) error {
 	var alone []string
 	e.core.Catalog.View().EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {

@@ -16,28 +16,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// People who work with the offers are documents of the catalog, and so are their sessions:
-// every node knows them, and one that is ended is ended everywhere. A session belongs to its
-// member and goes with her.
+// Team members and their sessions are catalog documents, so revocation is cluster-wide. Deleting a
+// member deletes their sessions.
 
-// staffBody is what the catalog keeps of a member; her e-mail address, in small letters, is the
-// document's key. Only the first owner has none until she takes her link.
+// staffBody is a stored member, keyed by lowercase email. The first owner has no key until they use
+// their link.
 type staffBody struct {
 	Name     string      `json:"name,omitempty"`
 	Role     string      `json:"role"`
 	Password string      `json:"password,omitempty"` // staff.HashPassword
 	Disabled bool        `json:"disabled,omitempty"`
-	Provided bool        `json:"provided,omitempty"` // she has signed in with an identity provider
+	Provided bool        `json:"provided,omitempty"` // has used single sign-on
 	Link     staffSecret `json:"link,omitzero"`
 
-	// Language is that of her console.
+	// Language is the console language.
 	Language string `json:"language,omitempty"`
 
-	// Account is what the identity provider calls her.
+	// Account is the single sign-on identity.
 	Account providedAccount `json:"account,omitzero"`
 
-	// Of the second factor: the secret, the last step of time that a code opened, and the
-	// backup codes that are left.
+	// Second factor: the secret, the last accepted time step and the unused backup codes.
 	Factor string   `json:"factor,omitempty"`
 	Step   int64    `json:"step,omitempty"`
 	Backup []string `json:"backup,omitempty"`
@@ -45,7 +43,7 @@ type staffBody struct {
 	Goodwill goodwillBody `json:"goodwill,omitzero"`
 }
 
-// staffSecret is a secret that ends by itself.
+// staffSecret is the hash of an expiring secret.
 type staffSecret struct {
 	Digest catalog.Digest256 `json:"digest"`
 	Ends   int64             `json:"ends"`
@@ -56,7 +54,6 @@ func (s *staffSecret) opens(token string, now int64) bool {
 	return hmac.Equal(digest[:], s.Digest[:]) && now < s.Ends
 }
 
-// sessionBody is what the catalog keeps of a session.
 type sessionBody struct {
 	staffSecret
 
@@ -64,11 +61,11 @@ type sessionBody struct {
 	Agent   string `json:"agent,omitempty"`
 }
 
-// hidden separates the id of a document from its secret, in what a browser gets.
+// hidden separates the document ID from the secret in a token.
 const hidden = "."
 
-// StaffCaller finds who a session belongs to. Its rights are those of staff.Role: whoever calls
-// a method for it has asked them.
+// StaffCaller returns the caller for a session token. Its staff.Role permissions must be checked
+// before calling methods with it.
 func (e *People) StaffCaller(token []byte) (core.Caller, bool) {
 	id, secret, _ := strings.Cut(string(token), hidden)
 	v := e.core.Catalog.View()
@@ -94,7 +91,6 @@ func (e *People) StaffCaller(token []byte) (core.Caller, bool) {
 	return caller, err == nil
 }
 
-// ofStaff returns the session of a call and its member.
 func (e *People) ofStaff(c *core.Call) (session, member *catalog.Document, err error) {
 	v := e.core.Catalog.View()
 	if core.Proof(&c.Caller).Session != 0 {
@@ -106,15 +102,14 @@ func (e *People) ofStaff(c *core.Call) (session, member *catalog.Document, err e
 	return session, v.Document(session.Parent), nil
 }
 
-// anybody is a call before somebody has proven who she is. What it changes was checked by its
-// caller.
+// anybody gives an unauthenticated call the default caller's permissions. The calling code must
+// authorize any change.
 func (e *People) anybody(c core.Call) core.Call {
 	c.Caller = e.offers.Default().Caller
 	return c
 }
 
-// putMember writes what is known of a member. Somebody else's change meanwhile is an error by
-// IsReevaluate.
+// putMember stores a member. On conflict the error satisfies IsReevaluate.
 func (e *People) putMember(ctx context.Context, c *core.Call, d *catalog.Document, key string, body *staffBody) (*catalog.Document, error) {
 	text, err := json.Marshal(body)
 	if err != nil {
@@ -134,7 +129,7 @@ func (e *People) putMember(ctx context.Context, c *core.Call, d *catalog.Documen
 	return e.core.Catalog.View().Document(reply.Ordinal), nil
 }
 
-// editMember changes a member. edit runs again when somebody else changed her meanwhile.
+// editMember updates a member, rerunning edit on conflict.
 func (e *People) editMember(ctx context.Context, c *core.Call, ordinal uint32, edit func(d *catalog.Document, body *staffBody) error) (*catalog.Document, error) {
 	for range core.EditAttemptsMax {
 		d := e.core.Catalog.View().Document(ordinal)
@@ -155,12 +150,12 @@ func (e *People) editMember(ctx context.Context, c *core.Call, ordinal uint32, e
 	return nil, core.Fail(c, wire.KeyUnavailable, "The member was modified concurrently; try again")
 }
 
-// endSession ends a session at once: nothing that was evaluated for it is redeemed any more (P7).
+// endSession revokes a session and fences redemptions already evaluated for it (P7).
 func (e *People) endSession(ctx context.Context, c *core.Call, d *catalog.Document) error {
 	body := &catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Fence: catalog.ProjectFence}
 	reply, err := e.core.ChangeCatalog(ctx, c, core.OpStaffSession, body, body)
 	if core.IsKey(err, wire.KeyResourceNotFound) {
-		return nil // somebody else has ended it
+		return nil // already revoked
 	}
 	if err != nil {
 		return err

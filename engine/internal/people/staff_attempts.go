@@ -11,27 +11,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Wrong passwords are counted for the member and for the network that they came from. Somebody
-// who guesses another's password must not lock her out: a browser that she has signed in from
-// before has a count of its own.
-//
-// Nodes tell each other what they have counted: see gossip.go.
+// Wrong passwords are counted per member and network. A known device has its own counter, so an
+// attacker cannot lock a member out. Counts are shared between nodes; see gossip.go.
 
 const (
-	// wrongPasswordsMax is how many wrong passwords there may be within triesWithin.
+	// wrongPasswordsMax is the limit per triesWithin.
 	wrongPasswordsMax = 10
-	// wrongOfNetworkMax is more: an office is one network.
+	// wrongOfNetworkMax allows for an office behind one address.
 	wrongOfNetworkMax = 50
 	triesWithin       = 15 * time.Minute
-	// triesMax bounds what is remembered, at some 100 bytes each.
+	// triesMax is the number of counters, about 100 bytes each, at which eviction starts.
 	triesMax = 16_384
-	// passwordsAtOnce bounds the processors and the memory that passwords take: 19 MiB each.
+	// passwordsAtOnce bounds the CPU and memory (19 MiB each) used for hashing.
 	passwordsAtOnce = 2
-	// passwordsWaiting is how many wait for that: less than two seconds.
+	// passwordsWaiting bounds the hashing queue to under two seconds.
 	passwordsWaiting = 64
 )
 
-// tried is who a count is about: a member, with the device if it is known, or a network.
+// tried identifies a counter: a member with an optional device, or a network.
 type tried struct {
 	email, device string
 	network       netip.Prefix
@@ -44,7 +41,7 @@ type triedCount struct {
 
 // signInGuard counts wrong passwords, and bounds how many are checked at once.
 type signInGuard struct {
-	gossip  *gossip // for other nodes; nil where there are none
+	gossip  *gossip // nil on a standalone node
 	now     func() int64
 	working chan struct{}
 	waiting chan struct{}
@@ -57,7 +54,7 @@ func newSignInGuard(now func() int64) *signInGuard {
 	return &signInGuard{now: now, working: make(chan struct{}, passwordsAtOnce), waiting: make(chan struct{}, passwordsWaiting), counts: map[tried]triedCount{}}
 }
 
-// work lets a password be checked. Its caller calls done afterwards.
+// work acquires a password hashing slot. The caller must call done.
 func (g *signInGuard) work(ctx context.Context, c *core.Call) (done func(), err error) {
 	select {
 	case g.waiting <- struct{}{}:
@@ -73,7 +70,7 @@ func (g *signInGuard) work(ctx context.Context, c *core.Call) (done func(), err 
 	}
 }
 
-// tries are the counts that one attempt is about.
+// tries refers to the counters for one attempt.
 type tries struct {
 	guard   *signInGuard
 	member  tried
@@ -85,7 +82,6 @@ func (g *signInGuard) of(email string, network netip.Prefix, device string) trie
 	return tries{g, tried{email: email, device: device}, tried{network: network}, wrongPasswordsMax}
 }
 
-// admit refuses who has been wrong too often.
 func (t *tries) admit(c *core.Call) error {
 	if left := t.left(); left > 0 {
 		return tooManyFor(c, left, "Too many incorrect passwords. Try again later, or ask an admin for a sign-in link")
@@ -93,7 +89,7 @@ func (t *tries) admit(c *core.Call) error {
 	return nil
 }
 
-// left is for how many milliseconds an attempt is refused.
+// left returns the remaining lockout in milliseconds.
 func (t *tries) left() int64 {
 	g := t.guard
 	g.mu.Lock()
@@ -105,7 +101,7 @@ func (t *tries) left() int64 {
 	return left
 }
 
-// left is for how many milliseconds somebody is refused. The caller holds mu.
+// left returns the remaining lockout in milliseconds. The caller holds mu.
 func (g *signInGuard) left(who tried, most int) int64 {
 	n, ok := g.counts[who]
 	if !ok || n.wrong < most {
@@ -129,7 +125,7 @@ func (t *tries) count() {
 	}
 }
 
-// add counts. The caller holds mu.
+// add counts a failure. The caller holds mu.
 func (g *signInGuard) add(who tried) {
 	now := g.now()
 	n, ok := g.counts[who]
@@ -137,7 +133,7 @@ func (g *signInGuard) add(who tried) {
 		// If every entry is locked out, evict the lockout that expires first.
 		var evict tried
 		oldest := int64(math.MaxInt64)
-		for old, m := range g.counts { // a map begins anywhere
+		for old, m := range g.counts { // random order
 			if now-m.since >= triesWithin.Milliseconds() || m.wrong < wrongPasswordsMax {
 				evict = old
 				break
@@ -155,7 +151,7 @@ func (g *signInGuard) add(who tried) {
 	g.counts[who] = n
 }
 
-// passed forgets what the member got wrong.
+// passed resets the member's counter on all nodes.
 func (t *tries) passed() {
 	t.forget()
 	t.guard.gossip.add(gossipAct{Member: t.member.email, Device: t.member.device, Passed: true})

@@ -15,26 +15,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Support makes up for a mistake with money on a gift card. How much a member may give in a day is a
-// setting of the project. What she has given stands with her in the catalog, and is written there
-// before the card gets it: no two requests, on whatever nodes, give more together.
+// Goodwill is gift card credit issued by support, limited per member and day by a project setting.
+// It is recorded on the member before the card is credited, so concurrent requests on any nodes
+// cannot exceed the limit.
 
-// goodwillsMax bounds what one member does in a day.
+// goodwillsMax bounds a member's recent credits.
 const goodwillsMax = 200
 
-// goodwillBody is what a member has given lately, by project, day and the key of the change, so that a
-// retry counts once.
+// goodwillBody holds recent credits by day, project and idempotency key, so a retry counts once.
 type goodwillBody struct {
 	Given map[string]int64 `json:"given,omitempty"`
 }
 
-// goodwillDay begins the keys of what is given in a project today, by its own clocks.
+// goodwillDay returns the key prefix for today in the project's time zone.
 func (e *People) goodwillDay(p *catalog.Project) string {
 	return fmt.Sprintf("%s %d ", e.core.Clock.Now().In(e.offers.ZoneOf(p, new(catalog.Campaign))).Format(time.DateOnly), p.Ordinal)
 }
 
-// on is what a member has given on a day, and how much that is. Days that are over everywhere are left
-// out of given.
+// on returns the credits, without days that have ended in every time zone, and the total for day.
 func (b *goodwillBody) on(day string, now time.Time) (given map[string]int64, sum int64) {
 	given, over := map[string]int64{}, now.AddDate(0, 0, -2).UTC().Format(time.DateOnly)
 	for key, amount := range b.Given {
@@ -48,14 +46,15 @@ func (b *goodwillBody) on(day string, now time.Time) (given map[string]int64, su
 	return given, sum
 }
 
-// GiveGoodwill takes an amount from what the caller may give today. Who may change balances has no
-// limit. back gives it back, when nothing was added to the card.
+// GiveGoodwill reserves amount from the caller's daily allowance. Callers with the balances
+// permission are unlimited. Call the returned function if the card was not credited.
 func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.CodeView, amount int64, reason string, id core.Identity) (back func(), err error) {
 	role := c.Caller.Staff
 	if role == 0 || role.May(staff.Balances, staff.Change) {
 		return func() {}, nil
 	}
-	member := e.core.Catalog.View().Document(personOf(e.core.Catalog.View(), e.core.Actor(c))) // what was released has no session
+	// approved calls have no session
+	member := e.core.Catalog.View().Document(personOf(e.core.Catalog.View(), e.core.Actor(c)))
 	if member == nil {
 		return nil, core.Fail(c, wire.KeyUnauthorized, "You are not signed in")
 	}
@@ -74,7 +73,8 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 	key := day + fmt.Sprintf("%016x%016x", id.Key.Hi, id.Key.Lo)
 	change := func(ctx context.Context, edit func(given map[string]int64, sum int64) error) error {
 		keyless := *c
-		keyless.Key, keyless.Caller.Project = "", member.Project // one team is for all projects
+		// the team is stored in the first project
+		keyless.Key, keyless.Caller.Project = "", member.Project
 		_, err := e.editMember(ctx, &keyless, member.Ordinal, func(_ *catalog.Document, body *staffBody) error {
 			given, sum := body.Goodwill.on(day, e.core.Clock.Now())
 			if err := edit(given, sum); err != nil {
@@ -96,7 +96,7 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 		return nil
 	})
 	return func() {
-		// Without this the day has less than it should: that is the safe side.
+		// A failure only lowers the day's allowance, which is safe.
 		_ = change(context.WithoutCancel(ctx), func(given map[string]int64, _ int64) error {
 			delete(given, key)
 			return nil
@@ -104,7 +104,8 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 	}, err
 }
 
-// goodwillLeft is what a member may still give today; nil for a role that has no limit, or gives none.
+// goodwillLeft returns today's remaining allowance, or nil if the role is unlimited or cannot issue
+// goodwill.
 func (e *People) goodwillLeft(p *catalog.Project, role staff.Role, body *staffBody) *int64 {
 	if !role.May(staff.Goodwill, staff.Change) || role.May(staff.Balances, staff.Change) {
 		return nil

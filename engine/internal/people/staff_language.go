@@ -10,10 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Most mails to a member are caused by somebody else, so no request says what she reads. The console tells it, and it is kept
-// with her. An older node that changes her drops it; the console tells it again when she opens it.
+// A member's language is stored because most emails to them are triggered by others. Older nodes
+// drop the field on update; the console sets it again on load.
 
-// SetStaffLanguage keeps in which language who asks uses the console: her mails are in it.
+// SetStaffLanguage stores the caller's console language for use in emails.
 func (e *People) SetStaffLanguage(ctx context.Context, c core.Call, req *wire.StaffLanguage) error {
 	_, d, err := e.ofStaff(&c)
 	if err != nil {
@@ -33,13 +33,13 @@ func (e *People) SetStaffLanguage(ctx context.Context, c core.Call, req *wire.St
 	return err
 }
 
-// mailMember sends a mail to somebody of the team. m.Languages are for who has not used the console, or reads none that the mail has.
+// mailMember emails a member in their language, falling back to m.Languages.
 func (e *People) mailMember(ctx context.Context, c *core.Call, to *wire.StaffMember, m Mail) error {
 	m.To, m.Languages = to.Email, to.Language+","+m.Languages
 	return e.SendMail(ctx, c, &m)
 }
 
-// languagesOfCaller are that of her console, and then those of her browser, as in Accept-Language.
+// languagesOfCaller returns the console language, then the browser's, in Accept-Language format.
 func (e *People) languagesOfCaller(c *core.Call) string {
 	if _, d, err := e.ofStaff(c); err == nil {
 		return e.renderMember(d).Language + "," + c.Languages

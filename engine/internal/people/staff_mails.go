@@ -10,21 +10,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Links for the team go by mail where there is a mail server. Who has forgotten her password asks
-// for one herself; the answer and its time are the same whether the address is a member's or not.
+// Sign-in links are emailed if a mail server is configured. Neither the response to a password
+// reset nor its timing reveals whether the address is a member's.
 
 const (
-	// mailsToOneMax is how many mails strangers can have sent to an address within triesWithin: one,
-	// and two more for whoever does not find it.
+	// mailsToOneMax limits unauthenticated emails per address and triesWithin.
 	mailsToOneMax = 3
-	// lateMailsMax bounds the people who wait for their mail: some milliseconds each.
+	// lateMailsMax bounds the deferred queue; each entry takes a few milliseconds.
 	lateMailsMax = 64
-	// mailMark keeps counts of mails apart from those of passwords.
+	// mailMark separates email counters from password counters.
 	mailMark = "mail to "
 )
 
-// mayMailTo bounds the mails that strangers can cause, to one address and from one network. It counts
-// this one. A browser that the member has signed in from has a count of its own.
+// mayMailTo counts and rate limits unauthenticated emails per address and network. A known device
+// has its own counter.
 func (e *People) mayMailTo(c *core.Call, to string, from *Visitor) error {
 	tries := e.signIns.of(mailMark+to, from.Network, e.knownDevice(to, from.Device))
 	tries.most = mailsToOneMax
@@ -35,14 +34,14 @@ func (e *People) mayMailTo(c *core.Call, to string, from *Visitor) error {
 	return nil
 }
 
-// lateMail is sent behind the answer, whose time would tell whether somebody gets one.
+// lateMail is queued asynchronously, so response timing does not reveal whether an email is sent.
 type lateMail struct {
 	c      core.Call
-	member uint32 // who has asked for another password
-	mail   *Mail  // for anybody else
+	member uint32 // for a password reset
+	mail   *Mail  // otherwise
 }
 
-// mailLater reports whether there is room for another one.
+// mailLater returns false if the queue is full.
 func (e *People) mailLater(m *lateMail) bool {
 	select {
 	case e.lateMails <- m:
@@ -52,7 +51,7 @@ func (e *People) mailLater(m *lateMail) bool {
 	}
 }
 
-// ResetStaffPassword sends a link to a member of the team. Nobody learns who is one.
+// ResetStaffPassword emails a reset link without revealing whether the address is a member's.
 func (e *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor, req *wire.StaffReset) error {
 	if !e.SendsMail() {
 		return core.Fail(&c, wire.KeyNotSupported, "This server cannot send email. Ask an admin for a sign-in link")
@@ -79,10 +78,9 @@ func (e *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor
 // staffByEmail finds a member by the e-mail address, as foldEmail returns it.
 func (e *People) staffByEmail(c *core.Call, email string) (*catalog.Document, bool) {
 	d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStaff, email)
-	return d, ok && d.Key == email // and not the id of another one
+	return d, ok && d.Key == email // reject a match by ID
 }
 
-// sendLateMails runs until ctx ends.
 func (e *People) sendLateMails(ctx context.Context) {
 	for {
 		select {
@@ -109,7 +107,8 @@ func (e *People) sendLateMails(ctx context.Context) {
 	}
 }
 
-// mailLink sends a link to its member, and reports whether it does. Without it somebody has to hand it on.
+// mailLink reports whether it queued an email with the link. If not, the link must be shared
+// manually.
 func (e *People) mailLink(ctx context.Context, c *core.Call, link *wire.StaffLink) bool {
 	if !e.SendsMail() || link.Member.Email == "" {
 		return false
@@ -126,10 +125,10 @@ func (e *People) mailLink(ctx context.Context, c *core.Call, link *wire.StaffLin
 	return true
 }
 
-// welcomePath is the page that sets a password. Browsers keep what is behind the # to themselves.
+// welcomePath is the page that sets a password. The token goes in the fragment, which browsers do
+// not send.
 const welcomePath = "/console/welcome#"
 
-// inviter is the name of who asks.
 func (e *People) inviter(c *core.Call) string {
 	if _, d, err := e.ofStaff(c); err == nil {
 		m := e.renderMember(d)

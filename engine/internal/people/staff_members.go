@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// StaffSession returns who asks.
+// StaffSession returns the caller's session.
 func (e *People) StaffSession(_ context.Context, c core.Call) (*wire.StaffSession, error) {
 	session, member, err := e.ofStaff(&c)
 	if err != nil {
@@ -25,7 +25,7 @@ func (e *People) StaffSession(_ context.Context, c core.Call) (*wire.StaffSessio
 	return &out, nil
 }
 
-// StaffSessions lists the sessions of who asks, the newest first.
+// StaffSessions lists the caller's sessions, newest first.
 func (e *People) StaffSessions(_ context.Context, c core.Call) (*wire.List[wire.StaffSession], error) {
 	_, member, err := e.ofStaff(&c)
 	if err != nil {
@@ -42,7 +42,7 @@ func (e *People) StaffSessions(_ context.Context, c core.Call) (*wire.List[wire.
 	return out, nil
 }
 
-// EndStaffSession ends a session of who asks.
+// EndStaffSession revokes one of the caller's sessions.
 func (e *People) EndStaffSession(ctx context.Context, c core.Call, id string) error {
 	_, member, err := e.ofStaff(&c)
 	if err != nil {
@@ -68,7 +68,7 @@ func (e *People) StaffMembers(ctx context.Context, c core.Call) (*wire.List[wire
 	return out, nil
 }
 
-// InviteStaff makes a member, who sets a password by the link in the answer.
+// InviteStaff creates a member and returns a link for setting their password.
 func (e *People) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error) {
 	if err := e.mayGovern(ctx, &c); err != nil {
 		return nil, err
@@ -88,7 +88,7 @@ func (e *People) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMe
 	return e.linkOf(ctx, &c, d)
 }
 
-// LinkStaff gives a member another link, who has lost the first one or the password.
+// LinkStaff issues a new invitation or password reset link.
 func (e *People) LinkStaff(ctx context.Context, c core.Call, id string) (*wire.StaffLink, error) {
 	d, err := e.staffMember(ctx, &c, id)
 	if err != nil {
@@ -102,7 +102,7 @@ func (e *People) linkOf(ctx context.Context, c *core.Call, d *catalog.Document) 
 	if e.renderMember(d).State == wire.StaffActive {
 		lasts = resetLasts
 	}
-	c.Key = "" // of the change before this one
+	c.Key = "" // used by the preceding change
 	token, err := e.newLink(ctx, c, d, lasts)
 	if err != nil {
 		return nil, err
@@ -117,7 +117,7 @@ func (e *People) linkOf(ctx context.Context, c *core.Call, d *catalog.Document) 
 	return link, nil
 }
 
-// checkMember refuses what could not be a person's.
+// checkMember validates an email address and name.
 func checkMember(c *core.Call, email, name string) error {
 	at := strings.LastIndexByte(email, '@')
 	box, domain := email[:max(0, at)], email[at+1:]
@@ -131,12 +131,12 @@ func checkMember(c *core.Call, email, name string) error {
 	return nil
 }
 
-// manyAddresses stand between addresses, or around one: a mail server takes them for a mistake.
+// manyAddresses separate or enclose addresses; mail servers reject them within one.
 const manyAddresses = `,;<>()"@`
 
 func unusable(r rune) bool { return unicode.IsControl(r) || unicode.IsSpace(r) }
 
-// mayGrant reads a role. Only owners make owners.
+// mayGrant parses a role. Only owners may grant the owner role.
 func mayGrant(c *core.Call, name string) (staff.Role, error) {
 	role, err := staff.ParseRole(name)
 	if err != nil {
@@ -148,12 +148,12 @@ func mayGrant(c *core.Call, name string) (staff.Role, error) {
 	return role, nil
 }
 
-// ownerAsks: an owner has signed in, or the node itself asks.
+// ownerAsks reports whether the caller is an owner or the node itself.
 func ownerAsks(c *core.Call) bool {
 	return c.Caller.Staff == staff.Owner || c.Caller.Key == 0 && core.Proof(&c.Caller).Session == 0
 }
 
-// staffMember finds whom a change is about. Only owners change owners.
+// staffMember finds the member to modify. Only owners may modify owners.
 func (e *People) staffMember(ctx context.Context, c *core.Call, id string) (*catalog.Document, error) {
 	if err := e.mayGovern(ctx, c); err != nil {
 		return nil, err
@@ -168,7 +168,7 @@ func (e *People) staffMember(ctx context.Context, c *core.Call, id string) (*cat
 	return d, nil
 }
 
-// UpdateStaff changes a member. With another role, or disabled, she has to sign in again.
+// UpdateStaff updates a member. Changing their role or state revokes their sessions.
 func (e *People) UpdateStaff(ctx context.Context, c core.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
 	d, err := e.staffMember(ctx, &c, id)
 	if err != nil {
@@ -204,7 +204,7 @@ func (e *People) UpdateStaff(ctx context.Context, c core.Call, id string, req *w
 	return &out, nil
 }
 
-// keepsAnOwner refuses what would leave nobody who can do everything.
+// keepsAnOwner returns an error unless another active owner exists.
 func (e *People) keepsAnOwner(c *core.Call, but *catalog.Document) error {
 	another := false
 	e.core.Catalog.View().EachDocument(but.Project, catalog.DocumentStaff, func(d *catalog.Document) {

@@ -9,21 +9,20 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Identity is somebody for whom an identity provider vouches.
+// Identity is a user authenticated by an identity provider.
 type Identity struct {
 	Email, Name string
 	Role        staff.Role
-	// Issuer is the provider, and Subject what it calls her, for ever: an address may become somebody else's.
+	// Issuer and Subject identify the user permanently; an email address can be reassigned.
 	Issuer, Subject string
 }
 
-// providedAccount is what the catalog keeps of it.
 type providedAccount struct {
 	Issuer  string `json:"issuer"`
 	Subject string `json:"subject"`
 }
 
-// staffByAccount finds a member by her account, or by her address if she comes for the first time.
+// staffByAccount finds a member by account, or by email on first sign-in.
 func (e *People) staffByAccount(c *core.Call, account providedAccount, email string) (*catalog.Document, bool) {
 	var found *catalog.Document
 	e.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
@@ -37,14 +36,15 @@ func (e *People) staffByAccount(c *core.Call, account providedAccount, email str
 	return e.staffByEmail(c, email)
 }
 
-// EnterStaff begins a session for somebody whom the caller has identified. Who is not a member becomes one.
-// Her role is that of the provider from then on; the last owner stays one.
+// EnterStaff starts a session for an identity that the caller has verified, creating the member if
+// needed. The provider's role applies, except that the last owner is never demoted.
 func (e *People) EnterStaff(ctx context.Context, c core.Call, from Visitor, who *Identity) (*Entry, error) {
 	if e.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
 	c = e.anybody(c)
-	if err := e.core.Admit(ctx, &c, core.RoleAdmin); err != nil { // another node may have disabled her
+	// another node may have disabled the member
+	if err := e.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
 		return nil, err
 	}
 	email := foldEmail(who.Email)

@@ -9,10 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// authenticatorIssuer is the name under which apps list the code.
+// authenticatorIssuer is the name shown in authenticator apps.
 const authenticatorIssuer = "Scrip"
 
-// prove asks who has signed in for her password once more.
+// prove verifies the signed-in member's password.
 func (e *People) prove(ctx context.Context, c *core.Call, field, password string) (*catalog.Document, error) {
 	_, d, err := e.ofStaff(c)
 	if err != nil {
@@ -56,8 +56,8 @@ func (e *People) ChangeStaffPassword(ctx context.Context, c core.Call, req *wire
 	return e.endSessions(ctx, &c, d.Ordinal, core.Proof(&c.Caller).Session)
 }
 
-// BeginSecondFactor returns what an authenticator app needs; or it ends the second factor and
-// returns nil. Nothing is asked for before ConfirmSecondFactor.
+// BeginSecondFactor returns the setup data for an authenticator app, or removes the second factor
+// and returns nil. Setup takes effect with ConfirmSecondFactor.
 func (e *People) BeginSecondFactor(ctx context.Context, c core.Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error) {
 	d, err := e.prove(ctx, &c, "password", req.Password)
 	if err != nil {
@@ -74,8 +74,8 @@ func (e *People) BeginSecondFactor(ctx context.Context, c core.Call, req *wire.S
 	return &wire.StaffFactor{Secret: secret, URI: staff.AuthenticatorURI(secret, authenticatorIssuer, d.Key), Object: "staff_second_factor"}, nil
 }
 
-// ConfirmSecondFactor asks for a code with every sign-in from now on. The answer has the backup
-// codes, which nobody can read again.
+// ConfirmSecondFactor enables the second factor and returns the backup codes, which are shown only
+// once.
 func (e *People) ConfirmSecondFactor(ctx context.Context, c core.Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error) {
 	d, err := e.prove(ctx, &c, "password", req.Password)
 	if err != nil {

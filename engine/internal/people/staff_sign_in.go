@@ -19,32 +19,30 @@ import (
 const (
 	// sessionLasts is a working day.
 	sessionLasts = 12 * time.Hour
-	// sessionsMax is how many a member has: her machines and phones, with some that she forgot.
-	sessionsMax = 20
-	// inviteLasts and resetLasts are how long a link opens.
-	inviteLasts = 7 * 24 * time.Hour
-	resetLasts  = time.Hour
-	// agentCharsMax is enough to tell one browser from another.
+	// sessionsMax is per member.
+	sessionsMax   = 20
+	inviteLasts   = 7 * 24 * time.Hour
+	resetLasts    = time.Hour
 	agentCharsMax = 200
 )
 
-// Visitor is who signs in, as the server sees it.
+// Visitor describes a client that is signing in.
 type Visitor struct {
 	Network netip.Prefix
 	Agent   string
-	// Device is what an earlier sign-in from the same browser got.
+	// Device is the device token from an earlier sign-in.
 	Device string
 }
 
-// Entry is what a browser keeps of a sign-in.
+// Entry is the result of a sign-in.
 type Entry struct {
 	Session wire.StaffSession
-	// Token opens the session. Device proves at the next sign-in that somebody has signed in
-	// from this browser before, so that guesses of others do not lock her out.
+	// Token authenticates the session. Device marks the browser as known, exempting it from
+	// lockouts caused by others.
 	Token, Device string
 }
 
-// SignIn begins a session for whoever proves who she is.
+// SignIn verifies a member's credentials and starts a session.
 func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wire.StaffSignIn) (*Entry, error) {
 	if e.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
@@ -70,7 +68,7 @@ func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wir
 		tries.failed()
 		return nil, core.Fail(&c, wire.KeyUnauthorized, "Incorrect email address or password")
 	}
-	if member.Disabled { // only who knows the password learns it
+	if member.Disabled { // revealed only after a correct password
 		tries.failed()
 		return nil, core.Fail(&c, wire.KeyUnauthorized, "Your account is disabled. Ask an owner or admin to enable it")
 	}
@@ -85,11 +83,11 @@ func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wir
 	return e.beginSession(ctx, c, from, d)
 }
 
-// foldEmail is how an address is stored: people type it as they like.
+// foldEmail normalizes an address for storage.
 func foldEmail(email string) string { return strings.ToLower(strings.TrimSpace(email)) }
 
-// useFactor takes a code of a member who has a second factor. Each opens once, on all nodes:
-// the catalog keeps which.
+// useFactor consumes a code if the member has a second factor. Each code is single-use across the
+// cluster.
 func (e *People) useFactor(ctx context.Context, c *core.Call, ordinal uint32, code string) error {
 	if known, ok := e.staffMembers.Of(e.core.Catalog.View().Document(ordinal)); !ok || known.Factor == "" {
 		return nil
@@ -109,7 +107,7 @@ func (e *People) useFactor(ctx context.Context, c *core.Call, ordinal uint32, co
 	return err
 }
 
-// beginSession writes a session, and forgets those that have ended.
+// beginSession stores a new session and deletes expired ones.
 func (e *People) beginSession(ctx context.Context, c core.Call, from Visitor, member *catalog.Document) (*Entry, error) {
 	v := e.core.Catalog.View()
 	now, open := e.core.DayOf(v), []*catalog.Document{}
@@ -152,7 +150,7 @@ func (e *People) beginSession(ctx context.Context, c core.Call, from Visitor, me
 	return &Entry{Session: e.renderSession(&c, d), Token: d.ID + hidden + secret, Device: e.newDevice(member.Key)}, nil
 }
 
-// A device is known by a random text, signed for the e-mail address that signed in from it.
+// newDevice returns a random device token signed for email.
 
 func (e *People) newDevice(email string) string {
 	text := core.RandomText(10)
@@ -164,7 +162,7 @@ func (e *People) signDevice(email, text string) string {
 	return base64.RawURLEncoding.EncodeToString(signed(&e.core.Catalog.View().Cluster().SigningKey, "scrip/2/device", address[:], []byte(text)))
 }
 
-// knownDevice returns the random text of a device that the address has signed in from, or "".
+// knownDevice returns the ID in a device token issued for email, or "".
 func (e *People) knownDevice(email, device string) string {
 	text, sum, ok := strings.Cut(device, hidden)
 	if !ok || len(text) != 16 || !hmac.Equal([]byte(e.signDevice(email, text)), []byte(sum)) {
@@ -173,8 +171,8 @@ func (e *People) knownDevice(email, device string) string {
 	return text
 }
 
-// UseStaffLink sets a password by a link that opens once, and begins a session. Without a
-// password it only says whose link it is.
+// UseStaffLink sets a password through a single-use link and starts a session. Without a password
+// it only returns the link's member.
 func (e *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
 	if e.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
@@ -206,7 +204,8 @@ func (e *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, re
 	}
 	hash := staff.HashPassword(req.Password)
 	done()
-	if d, err = e.linked(&c, req.Token); err != nil { // the second factor has changed the member
+	// reload: useFactor may have updated the member
+	if d, err = e.linked(&c, req.Token); err != nil {
 		return nil, err
 	}
 	known, _ := e.staffMembers.Of(d)
@@ -229,7 +228,6 @@ func (e *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, re
 
 const errLinkUsed = "The link has expired or was already used. Request a new one"
 
-// linked finds the member of a link.
 func (e *People) linked(c *core.Call, token string) (*catalog.Document, error) {
 	id, secret, _ := strings.Cut(token, hidden)
 	v := e.core.Catalog.View()
@@ -242,7 +240,7 @@ func (e *People) linked(c *core.Call, token string) (*catalog.Document, error) {
 	return nil, core.Fail(c, wire.KeyUnauthorized, errLinkUsed)
 }
 
-// SignOut ends the session that asks.
+// SignOut revokes the caller's session.
 func (e *People) SignOut(ctx context.Context, c core.Call) error {
 	session, _, err := e.ofStaff(&c)
 	if err != nil {
@@ -251,7 +249,7 @@ func (e *People) SignOut(ctx context.Context, c core.Call) error {
 	return e.endSession(ctx, &c, session)
 }
 
-// FirstStaffLink returns the token of a link for the first owner while nobody can sign in.
+// FirstStaffLink returns a link token for the first owner if no member can sign in.
 func (e *People) FirstStaffLink(ctx context.Context) (token string, err error) {
 	c := e.offers.Default()
 	v, first, anybody := e.core.Catalog.View(), (*catalog.Document)(nil), false
@@ -273,8 +271,8 @@ func (e *People) FirstStaffLink(ctx context.Context) (token string, err error) {
 	return e.newLink(ctx, &c, first, inviteLasts)
 }
 
-// StaffLink is the way in for whoever runs the node, where nobody else can let her in: a link
-// for a member, or with create for a new owner.
+// StaffLink lets an operator recover access. It returns a link for a member or, with create, for a
+// new owner.
 func (e *People) StaffLink(ctx context.Context, email string, create bool) (*wire.StaffLink, error) {
 	c := e.offers.Default()
 	if create {
@@ -283,7 +281,7 @@ func (e *People) StaffLink(ctx context.Context, email string, create bool) (*wir
 	return e.LinkStaff(ctx, c, foldEmail(email))
 }
 
-// newLink gives a member a link; the one before it ends.
+// newLink issues a link, invalidating the member's previous one.
 func (e *People) newLink(ctx context.Context, c *core.Call, d *catalog.Document, lasts time.Duration) (token string, err error) {
 	secret := core.RandomText(core.TokenBytes)
 	link := staffSecret{Digest: sha256.Sum256([]byte(secret)), Ends: e.core.DayOf(e.core.Catalog.View()) + lasts.Milliseconds()}

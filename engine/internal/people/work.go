@@ -4,12 +4,12 @@ import (
 	"context"
 )
 
-// Lead is the work of the node that leads.
+// Lead returns the leader's background tasks.
 func (e *People) Lead() []func(context.Context) {
 	return []func(context.Context){e.runMails, e.runRequests}
 }
 
-// Begin begins the work of each node.
+// Begin starts the background tasks that run on every node.
 func (e *People) Begin() {
 	e.core.GoWork(e.tellAttempts)
 	e.core.GoWork(e.sendLateMails)

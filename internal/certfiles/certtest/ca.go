@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// CA signs certificates. Pool has its own.
+// CA is a test certificate authority. Pool contains its root certificate.
 type CA struct {
 	Pool *x509.CertPool
 	cert *x509.Certificate
@@ -37,7 +37,7 @@ func NewCA(t testing.TB) *CA {
 // PEM is the authority's own certificate.
 func (ca *CA) PEM() []byte { return encode("CERTIFICATE", ca.cert.Raw) }
 
-// Issue makes a certificate for a server and client of that name, also on the loopback, and its key.
+// Issue returns a server and client key pair for name and the loopback addresses.
 func (ca *CA) Issue(t testing.TB, name string) (cert, key []byte) {
 	t.Helper()
 	private := newKey(t)
@@ -51,7 +51,7 @@ func (ca *CA) Issue(t testing.TB, name string) (cert, key []byte) {
 	return encode("CERTIFICATE", sign(t, template, ca.cert, private, ca.key).Raw), encode("PRIVATE KEY", raw)
 }
 
-// Files writes what Issue makes into dir.
+// Files issues a key pair and writes it to dir.
 func (ca *CA) Files(t testing.TB, dir, name string) (certFile, keyFile string) {
 	t.Helper()
 	cert, key := ca.Issue(t, name)

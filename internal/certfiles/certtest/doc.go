@@ -1,4 +1,2 @@
-// Package certtest issues certificates for tests, from an authority of their own.
-//
-// All of it is in ca.go.
+// Package certtest issues certificates for tests.
 package certtest

@@ -15,7 +15,7 @@ import (
 	"strings"
 )
 
-// Question is a request with the answer that some version gave.
+// Question is a recorded request and its response.
 type Question struct {
 	Method string          `json:"method"`
 	Path   string          `json:"path"`
@@ -25,10 +25,9 @@ type Question struct {
 	Answer json.RawMessage `json:"answer,omitempty"`
 }
 
-// packed is how the names of files end that are written with gzip.
 const packed = ".gz"
 
-// Read returns the questions of a file, one a line.
+// Read loads exchanges from a JSON Lines file.
 func Read(file string) (all []Question, err error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -50,7 +49,7 @@ func Read(file string) (all []Question, err error) {
 	return all, nil
 }
 
-// Write makes the file that Read reads: one a line, to be reviewed as a diff if it is not packed.
+// Write stores exchanges as JSON Lines, compressed if the name ends in .gz.
 func Write(file string, all []Question) error {
 	var text bytes.Buffer
 	for i := range all {
@@ -77,13 +76,13 @@ func Write(file string, all []Question) error {
 	return os.WriteFile(file, small.Bytes(), 0o644)
 }
 
-// Server is whom to ask, with a server key.
+// Server holds the address and API key of the server under test.
 type Server struct {
 	URL, AppID, AppToken string
 	HTTP                 *http.Client
 }
 
-// Ask sends a question and returns it with the answer of now.
+// Ask sends q's request and returns a copy with the new response.
 func (s *Server) Ask(ctx context.Context, q *Question) (*Question, error) {
 	req, err := http.NewRequestWithContext(ctx, q.Method, s.URL+q.Path, bytes.NewReader(q.Body))
 	if err != nil {
@@ -99,14 +98,14 @@ func (s *Server) Ask(ctx context.Context, q *Question) (*Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = res.Body.Close() }() // it was read to its end, or the error says so
+	defer func() { _ = res.Body.Close() }() // ReadAll reports any error
 	now := *q
 	now.Status = res.StatusCode
 	now.Answer, err = io.ReadAll(res.Body)
 	return &now, err
 }
 
-// Differs returns the places of what was said and is not said any more.
+// Differs returns the JSON paths of values in was that are missing or changed in q.
 func (q *Question) Differs(was *Question) []string {
 	if q.Status != was.Status {
 		return []string{"status"}
@@ -121,7 +120,6 @@ func (q *Question) Differs(was *Question) []string {
 	return missing(nil, "", then, now)
 }
 
-// missing appends the places of what then has and now lacks.
 func missing(found []string, place string, then, now any) []string {
 	switch t := then.(type) {
 	case map[string]any:
@@ -153,11 +151,9 @@ func missing(found []string, place string, then, now any) []string {
 	return found
 }
 
-// passing are members that differ from one asking to the next.
 var passing = []string{"as_of", "request_id", "next_cursor", "cursor", "message", "details", "warning", "processing_time"}
 
-// Lasting returns an answer without what differs from one asking to the next, and without
-// the members of which drop says so.
+// Lasting removes volatile fields, and those matched by drop, from a response.
 func Lasting(answer []byte, drop func(value any) bool) (json.RawMessage, error) {
 	if len(answer) == 0 {
 		return nil, nil

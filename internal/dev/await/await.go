@@ -7,13 +7,12 @@ import (
 )
 
 const (
-	// hangs is when a test hangs. A machine that does much else gets there long before.
-	hangs = 5 * time.Minute
-	// lookAgain is how often a condition is looked at.
+	// hangs is far longer than any wait on a loaded machine.
+	hangs     = 5 * time.Minute
 	lookAgain = 10 * time.Millisecond
 )
 
-// Max is how long to wait for what does not come: $SCRIP_WAIT_MAX for who expects that, as internal/dev/mutants does.
+// Max returns the wait timeout. SCRIP_WAIT_MAX overrides it, as in mutation tests.
 func Max() time.Duration {
 	if most, err := time.ParseDuration(os.Getenv("SCRIP_WAIT_MAX")); err == nil {
 		return most
@@ -21,7 +20,7 @@ func Max() time.Duration {
 	return hangs
 }
 
-// Until looks until the condition holds. It must be called by the goroutine of the test.
+// Until polls until the condition is true. It must be called from the test's goroutine.
 func Until(t testing.TB, what string, holds func() bool) {
 	t.Helper()
 	over, tick := time.After(Max()), time.NewTicker(lookAgain)

@@ -1,9 +1,2 @@
-// Package await waits for what comes by itself: a list that follows, a node that finds its leader.
-//
-// It promises that a busy machine fails no test: a wait ends as soon as the condition holds, and in vain only after
-// Max, when the test hangs.
-//
-// Only tests import it.
-//
-// All of it is in await.go.
+// Package await polls for conditions in tests, with a timeout long enough for a loaded machine.
 package await

@@ -35,7 +35,7 @@ func run(record bool, only string) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(dir) }() // a leftover in the temporary directory harms nobody
+	defer func() { _ = os.RemoveAll(dir) }() // best effort
 	selected := func(r row) bool { return strings.Contains(r.name, only) }
 	if !slices.ContainsFunc(wanted, selected) {
 		return fmt.Errorf("-only: no benchmark name contains %q", only)

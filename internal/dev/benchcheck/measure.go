@@ -67,7 +67,6 @@ func (r *row) in(c *exec.Cmd) *exec.Cmd {
 	return c
 }
 
-// read takes the figures out of a benchmark's line.
 func (r *row) read(out []byte) error {
 	line := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(r.name) + `\s.*$`).Find(out)
 	if line == nil {

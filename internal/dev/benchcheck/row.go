@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// row is one benchmark: what was recorded or measured of it per operation.
+// row holds a benchmark's per-operation costs.
 type row struct {
 	pkg, name    string
 	iterations   int
@@ -21,8 +21,7 @@ type row struct {
 // wholeProcess reports whether the benchmark runs a full server. Only those count instructions.
 func (r *row) wholeProcess() bool { return r.instructions > 0 }
 
-// Tolerances. Allocations of pools that the collector empties in between make a
-// small noise; a new allocation on every operation is a whole one.
+// Tolerances absorb pool refills after a collection, but not a new allocation per operation.
 const (
 	allocsSlack       = 0.25
 	bytesSlack        = 0.10
@@ -30,7 +29,7 @@ const (
 	instructionsSlack = 0.05
 )
 
-// compare says what is worse in got; nothing if it is all right.
+// compare describes a regression in got, or returns "".
 func (r *row) compare(got *row) string {
 	allowed := r.allocs + allocsSlack
 	if r.wholeProcess() {

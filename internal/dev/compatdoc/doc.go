@@ -1,10 +1,7 @@
-// Compatdoc writes the parts of docs/reference/voucherify.md that say how many operations of Voucherify's API
-// are served, and which differ. They come from operations.txt and from the table of routes.
-// Nobody edits those parts of the page.
+// Compatdoc generates the API coverage tables in docs/reference/voucherify.md from operations.txt
+// and the route table.
 //
 //	go run ./internal/dev/compatdoc -page docs/reference/voucherify.md
-//
-// All of it is in main.go.
 package main
 
 //go:generate go run . -page ../../../docs/reference/voucherify.md

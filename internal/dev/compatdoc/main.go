@@ -63,14 +63,13 @@ func write(page string) error {
 
 var parameter = regexp.MustCompile(`\{\w+\}`)
 
-// shape is an operation whatever the names of its parameters. A query names another use of
-// the same path.
+// shape strips the query and parameter names from an operation.
 func shape(op string) string {
 	op, _, _ = strings.Cut(op, "?")
 	return parameter.ReplaceAllString(op, "{}")
 }
 
-// read returns the groups of a list with what the routes say of each operation.
+// read parses list and derives each operation's support status from routes.
 func read(list string, routes []string) (groups []group, err error) {
 	served := map[string]bool{}
 	for _, route := range routes {
@@ -106,7 +105,7 @@ func read(list string, routes []string) (groups []group, err error) {
 	return groups, err
 }
 
-// count returns how many operations do what they are for.
+// count returns the number of fully or partly supported operations.
 func (g group) count() (served int) {
 	for _, op := range g.ops {
 		if op.served == "yes" || op.served == "partly" {
@@ -116,7 +115,6 @@ func (g group) count() (served int) {
 	return served
 }
 
-// countText says how much is served.
 func countText(groups []group) []byte {
 	served, all := 0, 0
 	for _, g := range groups {
@@ -130,8 +128,7 @@ func countText(groups []group) []byte {
 
 func (op operation) differs() bool { return op.served != "yes" }
 
-// differences has the operations that are not what Voucherify documents. Of the older paths, which are in no
-// description, it names the others too.
+// differences lists operations that differ from Voucherify's, and all legacy paths.
 func differences(groups []group) []byte {
 	var b bytes.Buffer
 	for _, g := range groups {
@@ -164,7 +161,7 @@ func (g group) rows() string {
 	return b.String()
 }
 
-// list writes the paths of the operations that are served in one way, each with its methods.
+// list writes the paths and methods with the given support status.
 func (g group) list(b *bytes.Buffer, title, served string) {
 	var paths []string
 	methods := map[string][]string{}
@@ -185,7 +182,6 @@ func (g group) list(b *bytes.Buffer, title, served string) {
 	}
 }
 
-// replace puts a table between its two marks of the page.
 func replace(page []byte, name string, table []byte) ([]byte, error) {
 	begin := []byte("<!-- " + name + ": written by internal/dev/compatdoc -->\n")
 	end := []byte("<!-- /" + name + " -->\n")

@@ -1,10 +1,7 @@
-// Errordoc writes the two tables of docs/errors/README.md: the order of refusals that a
-// redemption may meet (P6), with the reasons that coupon/outcome.go gives as comments, and
-// all error keys. Nobody edits those parts of the page.
+// Errordoc generates the tables in docs/errors/README.md: all error keys, and decline precedence
+// (P6) with reasons from the comments in coupon/outcome.go.
 //
 //	go run ./internal/dev/errordoc -docs docs/errors
-//
-// All of it is in main.go.
 package main
 
 //go:generate go run . -docs ../../../docs/errors

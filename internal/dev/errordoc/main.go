@@ -52,7 +52,6 @@ func write(docs string) error {
 	return os.WriteFile(page, text, 0o644)
 }
 
-// replace puts a table between its two marks of the page.
 func replace(page []byte, name string, table []byte) ([]byte, error) {
 	begin := []byte("<!-- " + name + ": written by internal/dev/errordoc -->\n")
 	end := []byte("<!-- /" + name + " -->\n")
@@ -64,7 +63,7 @@ func replace(page []byte, name string, table []byte) ([]byte, error) {
 	return bytes.Join([][]byte{head, begin, table, end, tail}, nil), nil
 }
 
-// readReasons reads the comments of the outcomes, by their keys in the source.
+// readReasons returns each outcome's trailing comment, keyed by numeric value.
 func readReasons(path string) (map[string]string, error) {
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments)
 	if err != nil {
@@ -82,13 +81,12 @@ func readReasons(path string) (map[string]string, error) {
 	return reasons, nil
 }
 
-// notOfARedemption are the refusals of other changes, and those that nothing finds yet.
+// notOfARedemption are unused or apply only to other operations.
 var notOfARedemption = []coupon.Outcome{
 	coupon.DuplicateFound, coupon.CodeBlocked, coupon.LastKey, coupon.AlreadyRolledBack, coupon.InvalidRollback, coupon.InvalidAmount,
 	coupon.CustomerRules,
 }
 
-// precedenceTable is the order of refusals that a redemption may meet.
 func precedenceTable(reasons map[string]string) []byte {
 	var b bytes.Buffer
 	b.WriteString("\n| | key | reason |\n|---|---|---|\n")

@@ -10,10 +10,9 @@ import (
 
 type object map[string]any
 
-// way is one of those on which events leave.
 type way struct {
 	name    string
-	server  object // nil: the shop's own address
+	server  object // nil for webhooks
 	channel object
 }
 
@@ -54,7 +53,7 @@ func asyncAPI() object {
 	messages, channels, operations, servers := object{}, object{}, object{}, object{}
 	for _, t := range eventtypes.All() {
 		example := eventtypes.Test(&t, "proj_example", time.Date(2026, time.November, 27, 10, 0, 0, 0, time.UTC))
-		example.ID = "ev_test_example" // else the file is another one each time
+		example.ID = "ev_test_example" // keep the output deterministic
 		messages[t.Name] = object{
 			"name":     t.Name,
 			"summary":  sentence(t.When),
@@ -97,7 +96,6 @@ func asyncAPI() object {
 	}
 }
 
-// headers are those of a webhook.
 func headers() object {
 	text := func(said string) object { return object{"type": "string", "description": said} }
 	return object{"type": "object", "properties": object{

@@ -18,7 +18,7 @@ const (
 	draft      = "https://json-schema.org/draft/2020-12/schema"
 )
 
-// schema is a JSON Schema with the keywords that we need. All of them mean the same in draft 7, which many tools read.
+// schema is a subset of JSON Schema that is also valid in the widely supported draft 7.
 type schema struct {
 	Schema      string     `json:"$schema,omitempty"`
 	Title       string     `json:"title,omitempty"`
@@ -38,7 +38,7 @@ type schema struct {
 
 type properties map[string]*schema
 
-// comments are those of the fields of the types in a file, as in "EventData.Past".
+// comments maps "Type.Field" to its description.
 type comments map[string]string
 
 func readComments(path string) (comments, error) {
@@ -67,7 +67,6 @@ func readComments(path string) (comments, error) {
 	return said, nil
 }
 
-// sentence makes one of a comment.
 func sentence(text string) string {
 	if text == "" {
 		return ""
@@ -76,7 +75,7 @@ func sentence(text string) string {
 	return strings.ToUpper(text[:1]) + strings.TrimSuffix(text[1:], ".") + "."
 }
 
-// eventSchemas has the schema of each type of event below its name, and is true of every event itself.
+// eventSchemas returns a schema that matches any event, with one definition per type.
 func eventSchemas(said comments) (*schema, error) {
 	all := &schema{Schema: draft, Title: "Scrip events", Defs: properties{},
 		Description: "An event of any type. Each type has its own schema in $defs. Ignore unknown fields and types, which later versions may add."}

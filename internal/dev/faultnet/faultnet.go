@@ -14,25 +14,24 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// Faults are what happens to frames. The zero value is a network without any.
+// Faults configures fault injection. The zero value injects none.
 type Faults struct {
-	Drop   float64 // share of frames that get lost
-	Repeat float64 // share of frames, and of snapshots, that come again later
-	// Delay is the longest that a frame takes; each takes its own time, so that they
-	// overtake each other.
+	Drop   float64 // probability of dropping a frame
+	Repeat float64 // probability of duplicating a frame or snapshot
+	// Delay is the maximum random delay per frame, which causes reordering.
 	Delay time.Duration
 }
 
-// Net is a network of nodes. Its methods may be called from any number of goroutines.
+// Net is a simulated network. It is safe for concurrent use.
 type Net struct {
-	late sync.WaitGroup // frames and snapshots that are on their way
+	late sync.WaitGroup // in-flight frames and snapshots
 
 	mu     sync.Mutex // guards the fields below
 	rng    *rand.Rand
 	nodes  map[string]*Node
 	cut    map[[2]string]bool // from, to
 	faults Faults
-	kinds  map[uint8]bool // of frames that get lost, all of them
+	kinds  map[uint8]bool // frame kinds that are always dropped
 }
 
 // New returns a network without faults.
@@ -40,24 +39,24 @@ func New(rng *rand.Rand) *Net {
 	return &Net{rng: rng, nodes: make(map[string]*Node), cut: make(map[[2]string]bool), kinds: make(map[uint8]bool)}
 }
 
-// Node returns the network for one life of a node: a node that starts again needs another.
+// Node returns an endpoint. A restarted node needs a new one.
 func (n *Net) Node() *Node { return &Node{net: n} }
 
-// Set changes what happens to frames.
+// Set replaces the fault configuration.
 func (n *Net) Set(f Faults) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.faults = f
 }
 
-// Lose makes all frames of a kind get lost, or none.
+// Lose sets whether all frames of a kind are dropped.
 func (n *Net) Lose(kind uint8, lost bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.kinds[kind] = lost
 }
 
-// Cut ends what goes from one node to another, in this direction.
+// Cut blocks traffic in one direction.
 func (n *Net) Cut(from, to string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -79,7 +78,7 @@ func (n *Net) Heal() {
 	clear(n.cut)
 }
 
-// Wait returns when nothing is on its way any more.
+// Wait blocks until no frames are in flight.
 func (n *Net) Wait() { n.late.Wait() }
 
 // Node is the network.Network of one node.
@@ -88,8 +87,8 @@ type Node struct {
 	self string
 	to   network.Receiver
 
-	// receiving is held while something is received. Who receives may send: that must not wait
-	// for it, nor for a Close that does.
+	// receiving is held during delivery. Receivers may call Send, which must not wait for this lock
+	// or for Close.
 	receiving sync.RWMutex
 	closed    atomic.Bool
 }
@@ -108,8 +107,7 @@ func (d *Node) Open(self network.Self, r network.Receiver) error {
 	return nil
 }
 
-// Close implements network.Network. Nodes that are not cut off learn that the process has
-// ended.
+// Close implements network.Network. It notifies reachable nodes of the shutdown.
 func (d *Node) Close() error {
 	d.receiving.Lock()
 	was := d.closed.Swap(true)
@@ -143,7 +141,7 @@ func (d *Node) receive(f func(network.Receiver)) bool {
 	return true
 }
 
-// fate decides about one frame: how long each copy of it takes.
+// fate returns the delay for each copy of a frame, or none to drop it.
 func (n *Net) fate(from, to string, kind uint8) (target *Node, copies []time.Duration) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -187,8 +185,7 @@ func (d *Node) Send(node string, f network.Frame) error {
 	return nil
 }
 
-// later calls f after a time, on another goroutine: like a network, Send does not wait for
-// what the receiver does.
+// later calls f asynchronously, so that Send never waits for the receiver.
 func (n *Net) later(after time.Duration, f func()) {
 	n.late.Add(1)
 	time.AfterFunc(after, func() {
@@ -197,7 +194,6 @@ func (n *Net) later(after time.Duration, f func()) {
 	})
 }
 
-// errCut ends a stream.
 var errCut = errors.New("cut off")
 
 // Stream implements network.Network.
@@ -220,7 +216,7 @@ func (d *Node) Stream(ctx context.Context, node string, f network.Frame, body io
 	return answer, nil
 }
 
-// stream does not keep Close from closing: loading a snapshot takes its time.
+// stream holds no lock while a snapshot loads, to avoid blocking Close.
 func (d *Node) stream(ctx context.Context, from string, f network.Frame, body []byte) (network.Frame, bool) {
 	if !d.receive(func(network.Receiver) {}) {
 		return network.Frame{}, false

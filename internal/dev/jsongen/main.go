@@ -190,7 +190,7 @@ func (g *generator) value(prefix, v, typ string) {
 	}
 }
 
-// present is the condition under which a field that may be left out is there.
+// present returns the condition for encoding an optional field.
 func (g *generator) present(v, typ string) string {
 	switch {
 	case scalars[typ].present != "":

@@ -17,11 +17,10 @@ const (
 	UnknownsMax = 8
 )
 
-// History is what clients asked and were told. Its methods may be called from any
-// number of goroutines.
+// History records requests and responses. It is safe for concurrent use.
 type History struct {
 	mu     sync.Mutex // guards the fields below
-	clock  int64      // one tick for each beginning and end: their order is that of real time
+	clock  int64      // logical time, advanced by each Begin and End
 	ops    []*Op
 	frozen bool
 }
@@ -36,11 +35,11 @@ type Op struct {
 	dropped    bool
 }
 
-// Begin notes that a client asks, before it does.
+// Begin records a request. Call it before sending.
 func (h *History) Begin(client int, in Input) *Op { return h.begin(client, in) }
 
-// BeginOrder is Begin for a request about several codes. A history has either these or
-// the others, and each of these has to be ended or dropped.
+// BeginOrder is Begin for a multi-code request. Each must be ended or dropped, and a history must
+// not mix the two kinds.
 func (h *History) BeginOrder(client int, in OrderInput) *Op { return h.begin(client, in) }
 
 func (h *History) begin(client int, in any) *Op {
@@ -52,11 +51,11 @@ func (h *History) begin(client int, in any) *Op {
 	return op
 }
 
-// End notes the answer, after it has arrived. It reports whether the answer
-// counts: none does while the history is frozen.
+// End records a received response. While the history is frozen, it ignores the response and returns
+// false.
 func (op *Op) End(out Output) bool { return op.end(out) }
 
-// EndOrder is End for what BeginOrder began.
+// EndOrder is End for an operation from BeginOrder.
 func (op *Op) EndOrder(out OrderOutput) bool { return op.end(out) }
 
 func (op *Op) end(out any) bool {
@@ -70,21 +69,19 @@ func (op *Op) end(out any) bool {
 	return true
 }
 
-// Drop takes back an operation that is known never to have happened and never to
-// happen: an error of the family not done, or one that went down with its node and
-// was resolved by its key.
+// Drop removes an operation that did not and cannot take effect, as shown by a not-done error or by
+// resolving its idempotency key.
 func (op *Op) Drop() {
 	op.h.mu.Lock()
 	defer op.h.mu.Unlock()
 	op.dropped = true
 }
 
-// Freeze makes later answers not count, until Thaw: the node is about to lose
-// power, and its clients hear of nothing that it says from here on. Answers that
-// counted before Freeze returned must survive.
+// Freeze ignores responses until Thaw, to simulate power loss. Results recorded before it returns
+// must survive.
 func (h *History) Freeze() { h.setFrozen(true) }
 
-// Thaw makes answers count again.
+// Thaw resumes recording responses.
 func (h *History) Thaw() { h.setFrozen(false) }
 
 func (h *History) setFrozen(frozen bool) {
@@ -93,8 +90,7 @@ func (h *History) setFrozen(frozen bool) {
 	h.frozen = frozen
 }
 
-// Check looks for an order of the operations on each code. An error names a code
-// for which there is none, or that could not be searched within the bounds.
+// Check returns an error if any code's history is not linearizable or exceeds the search limits.
 func (h *History) Check(timeout time.Duration) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -141,7 +137,7 @@ func check(ops []*Op, timeout time.Duration) error {
 			case !single:
 				return fmt.Errorf("an order without an answer: %+v", op.in)
 			case in.Kind == Get || in.Kind == Validate:
-				continue // it changes nothing and says nothing
+				continue // an unfinished read adds no constraint
 			}
 			open++
 		}
@@ -159,7 +155,6 @@ func check(ops []*Op, timeout time.Duration) error {
 	return fmt.Errorf("not decided within %v: %d operations, %d of them open", timeout, len(history), open)
 }
 
-// describe lists a history, for whoever has to find out.
 func describe(history []porcupine.Operation) string {
 	text := ""
 	for _, op := range history {

@@ -8,7 +8,7 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// Kind is what was asked.
+// Kind is the type of a single-code operation.
 type Kind uint8
 
 // Kinds of operations on a code.
@@ -18,7 +18,7 @@ const (
 	Rollback             // of Redemption
 	Switch               // to On
 	Get                  // reads everything
-	Validate             // asks what a redemption would get
+	Validate             // dry run of Redeem
 )
 
 // Unlimited is the limit of a code that never runs out.
@@ -34,10 +34,10 @@ type Input struct {
 	Limit      int64  // of a Create
 }
 
-// Refusal is an answer other than success.
+// Refusal is OK or a decline reason.
 type Refusal uint8
 
-// Answers.
+// Operation outcomes.
 const (
 	OK Refusal = iota
 	NotFound
@@ -45,14 +45,14 @@ const (
 	Exhausted
 	Duplicate
 	RolledBack // already
-	Locked     // by sessions of others
+	Locked     // reserved by other sessions
 )
 
-// Output is the answer.
+// Output is the response to an Input.
 type Output struct {
 	Refusal    Refusal
 	Redemption string // of a Redeem that succeeded
-	Replayed   bool   // it was answered from memory
+	Replayed   bool   // idempotent replay
 	Used       int64  // of a Get that succeeded
 	On         bool   // of a Get that succeeded
 }
@@ -60,16 +60,15 @@ type Output struct {
 // unknown is the output of an operation that was never ended.
 type unknown struct{}
 
-// state is a code at one moment. It is compared with ==, so the redemptions are
-// in one canonical text.
+// state must be comparable, so redemptions are encoded in a canonical string.
 type state struct {
 	exists, on  bool
 	limit, used int64
-	uses        string // lines "key\tredemption\tr" in order; r when given back
+	uses        string // sorted lines "key\tredemption\tr"; r if rolled back
 }
 
 type use struct {
-	key, redemption string // redemption is empty while nobody was told it
+	key, redemption string // redemption is empty until a client observes it
 	back            bool
 }
 
@@ -95,7 +94,7 @@ func (s *state) set(uses []use) {
 	s.uses = b.String()
 }
 
-// refuses is what a new redemption would be told, in order of precedence.
+// refuses returns the outcome of a new redemption, by precedence.
 func (s *state) refuses() Refusal {
 	switch {
 	case !s.exists:
@@ -108,7 +107,6 @@ func (s *state) refuses() Refusal {
 	return OK
 }
 
-// model is one code.
 func model() porcupine.Model {
 	return (&porcupine.NondeterministicModel{
 		Init: func() []any { return []any{state{}} },
@@ -128,7 +126,7 @@ func model() porcupine.Model {
 	}).ToModel()
 }
 
-// step is what the answer says has happened, if it can have.
+// step returns the next state and whether the response is legal.
 func step(s state, i *Input, o *Output) (state, bool) {
 	switch i.Kind {
 	case Create:
@@ -163,7 +161,7 @@ func created(i *Input) state { return state{exists: true, on: true, limit: i.Lim
 func stepRedeem(s state, i *Input, o *Output) (state, bool) {
 	uses := s.each()
 	at := slices.IndexFunc(uses, func(u use) bool { return u.key == i.Key })
-	if at >= 0 { // the key was answered (L3)
+	if at >= 0 { // replay (L3)
 		known := uses[at].redemption
 		if uses[at].back {
 			return s, o.Refusal == RolledBack
@@ -204,7 +202,7 @@ func stepRollback(s state, i *Input, o *Output) (state, bool) {
 	return s, false
 }
 
-// maybe is what the operation does if it happens now, without an answer.
+// maybe returns the states that result if an open operation takes effect here.
 func maybe(s state, i *Input) []any {
 	o := Output{}
 	switch i.Kind {

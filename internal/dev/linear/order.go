@@ -7,13 +7,13 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// OrderKind is what was asked of several codes together.
+// OrderKind is the type of a multi-code operation.
 type OrderKind uint8
 
 // Kinds of operations on several codes.
 const (
 	UseAll    OrderKind = iota // redeem Codes with Key, and use up Session
-	ReturnAll                  // give Order back
+	ReturnAll                  // roll back Order
 	Hold                       // reserve Codes for Session
 	LetGo                      // release the one code in Codes from Session
 	Count                      // read the one code in Codes
@@ -32,7 +32,7 @@ type OrderInput struct {
 	Order   string // of a ReturnAll: the id that the order got
 }
 
-// OrderOutput is the answer.
+// OrderOutput is the response to an OrderInput.
 type OrderOutput struct {
 	Refusal    Refusal
 	Order      string // of a UseAll that succeeded
@@ -43,8 +43,8 @@ type OrderOutput struct {
 // orderState is all codes at one moment, comparable with ==.
 type orderState struct {
 	used   [4]int64
-	orders string // lines "key\torder\tcodes\tr" in order of their making; r when given back
-	holds  string // lines "session\tcodes" in order of their making
+	orders string // lines "key\torder\tcodes\tr", oldest first; r if rolled back
+	holds  string // lines "session\tcodes", oldest first
 }
 
 func orderModel() porcupine.Model {
@@ -59,7 +59,7 @@ func orderModel() porcupine.Model {
 	}
 }
 
-// step changes s by what the answer says has happened, and reports whether it can have.
+// step applies an operation and reports whether its response is legal.
 func (s *orderState) step(i *OrderInput, o *OrderOutput) bool {
 	switch i.Kind {
 	case UseAll:
@@ -102,7 +102,7 @@ func (s *orderState) step(i *OrderInput, o *OrderOutput) bool {
 	return o.Refusal == OK
 }
 
-// refuses is what an order would be told: that a code is gone before that one is held.
+// refuses gives Exhausted precedence over Locked.
 func (s *orderState) refuses(i *OrderInput) Refusal {
 	locked := OK
 	for _, c := range []byte(i.Codes) {

@@ -1,4 +1,2 @@
-// Package mailtest is a mail server for tests: it speaks SMTP on the loopback and keeps what it gets.
-//
-// All of it is in server.go.
+// Package mailtest provides a loopback SMTP server that records messages for tests.
 package mailtest

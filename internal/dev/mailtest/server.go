@@ -11,13 +11,13 @@ import (
 	"testing"
 )
 
-// Mail is one that was handed over.
+// Mail is a received message.
 type Mail struct {
 	From, To string
-	Data     string // headers and body, as they came
+	Data     string // raw headers and body
 }
 
-// Server is a mail server. It takes everything, unless Answer says otherwise.
+// Server accepts every message unless overridden by Server.Answer.
 type Server struct {
 	Addr string
 	t    testing.TB
@@ -34,7 +34,7 @@ type Server struct {
 	open    []net.Conn        // guarded by mu
 }
 
-// Start begins to serve; the server ends with the test.
+// Start runs a server until the test ends.
 func Start(t testing.TB, secured *tls.Config) *Server {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -66,28 +66,28 @@ func Start(t testing.TB, secured *tls.Config) *Server {
 	return s
 }
 
-// Mails are those that were taken, the oldest first.
+// Mails returns the accepted messages, oldest first.
 func (s *Server) Mails() []Mail {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append([]Mail(nil), s.mails...)
 }
 
-// Logins are the users and passwords that were shown.
+// Logins returns the credentials that clients sent.
 func (s *Server) Logins() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append([]string(nil), s.logins...)
 }
 
-// Hello is the name by which the last client has greeted.
+// Hello returns the most recent EHLO name.
 func (s *Server) Hello() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.hello
 }
 
-// Offer sets how clients may prove who they are; PLAIN if nobody says otherwise.
+// Offer sets the AUTH mechanisms. The default is PLAIN.
 func (s *Server) Offer(mechanisms string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -101,7 +101,7 @@ func (s *Server) ReadUTF8() {
 	s.utf8 = true
 }
 
-// greeted notes a greeting, and returns what the server offers.
+// greeted records an EHLO name and returns the supported extensions.
 func (s *Server) greeted(name string) (features string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -118,8 +118,8 @@ func (s *Server) note(login string) {
 	s.logins = append(s.logins, login)
 }
 
-// Answer sets what a command is answered with, such as RCPT, DATA, or . for the end of a mail. ""
-// ends the connection; ok goes back to yes.
+// Answer overrides the reply to a command, or to "." for the end of a message. An empty line
+// disconnects, and "ok" restores the default.
 func (s *Server) Answer(command, line string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -130,7 +130,7 @@ func (s *Server) Answer(command, line string) {
 	s.answers[command] = line
 }
 
-// reply returns the answer to a command, and whether it is yes.
+// reply returns the reply to a command and whether it is the default.
 func (s *Server) reply(command, yes string) (string, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -166,7 +166,7 @@ func (s *Server) serve(conn net.Conn) {
 	}
 }
 
-// take answers one command, and reports whether the session goes on.
+// take returns false to end the session.
 func (s *Server) take(c *session, word, rest string) bool {
 	yes := "250 OK"
 	switch word {
@@ -223,7 +223,6 @@ func (s *Server) take(c *session, word, rest string) bool {
 	return true
 }
 
-// read takes a mail.
 func (s *Server) read(c *session) bool {
 	for {
 		line, err := c.in.ReadString('\n')
@@ -244,7 +243,7 @@ func (s *Server) read(c *session) bool {
 	return answer != "" && c.say(answer)
 }
 
-// ask returns what the client answers to a question in Base64.
+// ask sends an AUTH challenge and decodes the response.
 func (c *session) ask(question string) string {
 	if !c.say("334 " + question) {
 		return ""

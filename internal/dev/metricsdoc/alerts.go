@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/monitoring"
 )
 
-// alertRules is what the page shows of monitoring/alerts.yaml.
 type alertRules struct {
 	Groups []struct {
 		Rules []struct {
@@ -43,13 +42,13 @@ func renderAlerts() (string, error) {
 	return b.String(), nil
 }
 
-// alertValue is what Prometheus puts into a summary.
+// alertValue matches a template expression in a summary.
 var alertValue = regexp.MustCompile(`\{\{[^}]*\}\}`)
 
 var metricName = regexp.MustCompile(`scrip_\w+`)
 
-// judgeAlerts returns an error for each metric of an alert or of the dashboard that nothing
-// registers: the alert would stay silent for ever.
+// judgeAlerts reports unregistered metrics used by alerts or the dashboard. Such alerts would never
+// fire.
 func judgeAlerts(families []family) (errs []error) {
 	asked := metricName.FindAllString(string(monitoring.Alerts)+string(monitoring.Dashboard), -1)
 	slices.Sort(asked)

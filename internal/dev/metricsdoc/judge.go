@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// finite are the labels that may be used, each with the set that its values come
-// from (M3).
+// finite describes the values of each allowed label (M3).
 var finite = map[string]string{
 	"campaign":  "ids of at most 20 campaigns, and empty where there is none",
 	"class":     "classes of HTTP status, 1xx to 5xx",
@@ -30,12 +29,10 @@ var finite = map[string]string{
 	"version":   "the binary's version",
 }
 
-// dimensions are units with what a help text must say of them. The unit of every
-// other family is the things that it counts: the last word of its name, which
-// the help must say too (M4).
+// dimensions lists physical units. Other families count the last word of their name (M4).
 var dimensions = map[string]string{"seconds": "seconds", "bytes": "bytes", "ratio": "ratio"}
 
-// judge returns what breaks M3 or M4.
+// judge returns violations of M3 and M4.
 func judge(families []family) (errs []error) {
 	for _, f := range families {
 		for _, label := range f.labels {
@@ -65,7 +62,7 @@ func unitWord(name string) string {
 	return name[strings.LastIndexByte(name, '_')+1:]
 }
 
-// stem lets a help say one failure of what its name counts as failures.
+// stem allows the singular in help text.
 func stem(word string) string {
 	if _, ok := dimensions[word]; ok {
 		return word
@@ -73,7 +70,6 @@ func stem(word string) string {
 	return strings.TrimSuffix(word, "s")
 }
 
-// unit is what the page shows.
 func unit(name string) string {
 	if u, ok := dimensions[unitWord(name)]; ok {
 		return u

@@ -25,8 +25,7 @@ type family struct {
 	labels           []string // sorted
 }
 
-// registered opens an engine in memory with a server before it, and returns what
-// they registered.
+// registered returns the metrics of an in-memory engine and server.
 func registered() (_ []family, err error) {
 	reg := &recorder{Registry: prometheus.NewRegistry()}
 	quiet := slog.New(slog.DiscardHandler)
@@ -70,8 +69,7 @@ func gather(reg prometheus.Gatherer) (families []family, err error) {
 	return families, nil
 }
 
-// recorder is a registry that remembers what was announced. Gather alone shows
-// only families that have a series already (M2).
+// recorder captures descriptors, since Gather omits families without series (M2).
 type recorder struct {
 	*prometheus.Registry
 
@@ -110,9 +108,8 @@ func (r *recorder) MustRegister(all ...prometheus.Collector) {
 	}
 }
 
-// descText is how client_golang prints a description, which it does not let one
-// read otherwise (v1.23: desc.go, String). TestDescriptionsCanBeRead fails when
-// it prints another form.
+// descText parses Desc.String, because client_golang v1.23 has no accessors.
+// TestDescriptionsCanBeRead detects format changes.
 var descText = regexp.MustCompile(`^Desc\{fqName: "([^"]+)", .*variableLabels: \{([^}]*)\}\}$`)
 
 func parseDesc(d *prometheus.Desc) (name, labels string) {
@@ -125,7 +122,7 @@ func parseDesc(d *prometheus.Desc) (name, labels string) {
 	return m[1], strings.Join(parts, ",")
 }
 
-// compare says which announced families have no series, or other labels.
+// compare reports described families with missing series or different labels.
 func (r *recorder) compare(families []family) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()

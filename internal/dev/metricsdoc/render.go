@@ -29,7 +29,6 @@ const labelsHeading = `
 | --- | --- |
 `
 
-// render writes the page: a section for each room.
 func render(families []family) ([]byte, error) {
 	alerts, err := renderAlerts()
 	if err != nil {

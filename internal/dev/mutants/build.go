@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// wakes names the environment variable that says which mutant of a binary is awake.
+// wakes selects the active mutant in a test binary.
 const wakes = "SCRIP_MUTANT"
 
 // Building takes longer than running, and inlining is about half of it. Without inlining some code
@@ -22,11 +22,11 @@ const (
 	quickLink    = "-ldflags=-s -w"
 )
 
-// binaries are the tests, built once with all mutants in them that could be woven in. Building
-// the tests for each mutant would take most of an hour and tens of gigabytes of the build cache.
+// binaries holds test binaries with all compatible mutants compiled in. Separate builds would take
+// almost an hour and tens of gigabytes of cache.
 type binaries struct {
 	tests   map[string]testBinary // by the package as the list names it
-	asleep  map[string]bool       // the mutants in them, by name
+	asleep  map[string]bool       // compiled-in mutants, by name
 	refused map[string]verdict    // mutants that are stale or do not compile
 }
 
@@ -64,8 +64,8 @@ func (r runner) build(ctx context.Context, scratch string, list []mutant) (*bina
 	}
 }
 
-// weaveAll writes an overlay with all mutants that are not refused, and returns its name and the
-// packages whose tests are to be built.
+// weaveAll writes an overlay of all valid mutants. It returns the packages to build and the
+// overlay's path.
 func (r runner) weaveAll(scratch string, list []mutant, b *binaries) (packages []string, overlay string, err error) {
 	clear(b.asleep)
 	byFile := map[string][]mutant{}
@@ -112,7 +112,7 @@ func (r runner) weaveAll(scratch string, list []mutant, b *binaries) (packages [
 	return packages, overlay, err
 }
 
-// find notes which binary is which package's.
+// find records each package's test binary.
 func (r runner) find(ctx context.Context, scratch string, packages []string, b *binaries) error {
 	for _, name := range packages {
 		stdout, stderr, err := runGo(ctx, r.root, os.Environ(), []string{"list", "-json=ImportPath,Dir", name})
@@ -129,8 +129,7 @@ func (r runner) find(ctx context.Context, scratch string, packages []string, b *
 	return nil
 }
 
-// writeOverlay writes files and the overlay that puts them in the places of those in the tree,
-// and returns the overlay's name.
+// writeOverlay writes the files and a go -overlay manifest, whose path it returns.
 func (r runner) writeOverlay(scratch string, files map[string]string) (string, error) {
 	replace := map[string]string{}
 	for file, content := range files {

@@ -9,13 +9,12 @@ import (
 	"strings"
 )
 
-// verdict is what became of one mutant.
 type verdict struct {
 	caught bool
 	passed bool     // the test ran and passed despite the mutant
-	tests  []string // that failed, in the order in which they did
-	why    string   // not caught: what happened instead
-	output string   // not caught: what go test said
+	tests  []string // failed tests, in order
+	why    string   // set if not caught
+	output string   // go test output, if not caught
 }
 
 // event is a line of go test -json, as `go doc test2json` and `go help
@@ -28,10 +27,9 @@ type event struct {
 	FailedBuild string
 }
 
-// readEvents also takes lines that are no JSON, as a test's child process may
-// write them, and keeps them as output.
+// readEvents treats non-JSON lines, which child processes may write, as output.
 func readEvents(r io.Reader) ([]event, error) {
-	const lineBytesMax = 16 << 20 // a test's output is cut into lines, and a line has no bound
+	const lineBytesMax = 16 << 20 // output lines can be very long
 	var events []event
 	lines := bufio.NewScanner(r)
 	lines.Buffer(nil, lineBytesMax)
@@ -48,7 +46,6 @@ func readEvents(r io.Reader) ([]event, error) {
 	return events, nil
 }
 
-// judge tells from the events whether a test noticed.
 func judge(events []event) verdict {
 	var output strings.Builder
 	var failed, unfinished []string
@@ -73,7 +70,7 @@ func judge(events []event) verdict {
 			unfinished = slices.DeleteFunc(unfinished, func(name string) bool { return name == e.Test })
 		}
 	}
-	// A test whose process ended under it (an exit, a fatal error) has noticed.
+	// A test that crashed or exited has caught the mutant.
 	for _, name := range unfinished {
 		if top, _, _ := strings.Cut(name, "/"); packageFailed && !slices.Contains(failed, top) {
 			failed = append(failed, top)

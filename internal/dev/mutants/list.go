@@ -10,7 +10,7 @@ import (
 // mutant is one entry of the list.
 type mutant struct {
 	name   string
-	breaks string   // the promise, then what a user would see
+	breaks string   // invariant and user-visible symptom
 	file   string   // relative to the root, with slashes
 	test   []string // arguments of go test: the package, then -run and others
 	old    string   // whole lines, each with its newline
@@ -23,7 +23,6 @@ func (m mutant) promise() string {
 	return strings.TrimSuffix(strings.Fields(m.breaks)[0], ":")
 }
 
-// needsOwnBuild reports whether the test is built in a way of its own.
 func (m mutant) needsOwnBuild() bool {
 	return slices.ContainsFunc(m.test, func(arg string) bool { return arg == "-race" || strings.HasPrefix(arg, "-tags") })
 }
@@ -63,8 +62,7 @@ func parse(text string) ([]mutant, error) {
 	return list, nil
 }
 
-// take adds one line to the entry: a field, or a line of the change with a
-// minus, a plus or a space before it, as in a diff.
+// take parses a field or a diff line.
 func (m *mutant) take(line string) error {
 	switch code := line[1:] + "\n"; line[0] {
 	case '-':

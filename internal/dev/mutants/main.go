@@ -16,10 +16,9 @@ import (
 )
 
 const (
-	// mutantTimeout is for one test, with building it from nothing where it is built alone.
+	// mutantTimeout allows for a cold build.
 	mutantTimeout = 15 * time.Minute
-	// testTimeout is for the test alone. One that stands for a promise takes
-	// seconds; one that a mutant makes hang is cut off here.
+	// testTimeout stops tests that a mutant causes to hang.
 	testTimeout = "3m"
 	// outputLinesMax is how much of go test's output is shown for a mutant that
 	// was not caught.
@@ -32,7 +31,7 @@ func main() {
 	only := flag.String("only", "", "run only the mutants whose names match this expression")
 	byChanges := flag.Bool("changed", false, "run only the mutants affected by the files given as arguments")
 	flag.Parse()
-	// Interrupted, it still removes its files and ends the test it started.
+	// Clean up files and child processes on interrupt.
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := runList(ctx, os.Stdout, *rootName, *listName, selection{only: *only, byChanges: *byChanges, changed: flag.Args()})
 	stop()

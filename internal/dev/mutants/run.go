@@ -19,18 +19,17 @@ import (
 // runner runs mutants against the tree at root.
 type runner struct {
 	root    string
-	timeout time.Duration // for one mutant's test, with building it where it is built alone
+	timeout time.Duration // per mutant, including any separate build
 }
 
-// outcome is how the run of one mutant ended.
 type outcome struct {
 	verdict
 	took time.Duration
 	err  error
 }
 
-// runAll runs two mutants a processor, as many tests mostly wait for what never comes, and
-// yields their outcomes in the order of the list. When it returns, no test runs any more.
+// runAll yields outcomes in list order and leaves no test running. It runs two mutants per CPU,
+// since many tests only wait for a timeout.
 func (r runner) runAll(ctx context.Context, list []mutant, built *binaries) iter.Seq2[int, outcome] {
 	return func(yield func(int, outcome) bool) {
 		ctx, stop := context.WithCancel(ctx)
@@ -61,11 +60,10 @@ func (r runner) runAll(ctx context.Context, list []mutant, built *binaries) iter
 	}
 }
 
-// inVain has tests wait for a short time only: what a mutant prevents does not come (internal/dev/await).
+// inVain shortens package await's timeout, which mutants often reach.
 const inVain = "SCRIP_WAIT_MAX=20s"
 
-// run breaks the code as m says and runs its test. An error means that the
-// runner itself could not work; all that a mutant can do is in the verdict.
+// run tests one mutant. An error means that the runner itself failed.
 func (r runner) run(ctx context.Context, m mutant, built *binaries) (verdict, error) {
 	if v, ok := built.refused[m.name]; ok {
 		return v, nil
@@ -90,7 +88,7 @@ func (r runner) runAtSize(ctx context.Context, m mutant, built *binaries, size s
 	return r.runAlone(ctx, m, env)
 }
 
-// binaryFlags are go test's flags as the test's binary knows them.
+// binaryFlags converts go test flags to test binary flags.
 func binaryFlags(args []string) []string {
 	flags := make([]string, len(args))
 	for i, arg := range args {
@@ -121,14 +119,13 @@ func (r runner) runAlone(ctx context.Context, m mutant, env []string) (verdict, 
 	if err != nil {
 		return verdict{}, err
 	}
-	// Nothing is optimised or said to debuggers: most of the time is the compiler's. Vet is
-	// off: it would refuse some mutants, and what a linter notices is no proof about the tests.
+	// Skip optimization and debug information, since compilation dominates. Skip vet, which would
+	// reject some mutants before the tests run.
 	args := []string{"test", "-overlay=" + overlay, "-json", "-vet=off", "-count=1", "-failfast",
 		"-timeout=" + testTimeout, "-gcflags=-N -l -dwarf=false", quickLink}
 	return r.judge(ctx, r.root, env, append(args, m.test...))
 }
 
-// judge runs the go command, which runs a test, and tells from its events what became of the mutant.
 func (r runner) judge(ctx context.Context, dir string, env, args []string) (verdict, error) {
 	ctx, cancel := context.WithTimeout(ctx, r.timeout)
 	defer cancel()
@@ -151,8 +148,7 @@ func (r runner) judge(ctx context.Context, dir string, env, args []string) (verd
 	return v, nil
 }
 
-// runGo runs the go command in a group of its own with all that it starts: it does not hand an
-// interrupt on to the test that it runs, so they get it together.
+// runGo uses a process group because go does not forward interrupts to tests.
 func runGo(ctx context.Context, dir string, env, args []string) (stdout, stderr *bytes.Buffer, err error) {
 	stdout, stderr = &bytes.Buffer{}, &bytes.Buffer{}
 	cmd := exec.CommandContext(ctx, "go", args...)
@@ -162,7 +158,7 @@ func runGo(ctx context.Context, dir string, env, args []string) (stdout, stderr 
 	cmd.WaitDelay = 10 * time.Second // then it is killed
 	err = cmd.Run()
 	if ctx.Err() != nil && cmd.Process != nil {
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // who runs in the background ignores interrupts; most often nobody is left
+		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // background children ignore SIGINT; usually none remain
 	}
 	return stdout, stderr, err
 }

@@ -8,22 +8,21 @@ import (
 	"strings"
 )
 
-// mutantLines ends the name that the compiler shows for a mutant's lines, as a file would.
+// mutantLines is the file suffix in a mutant's line directives.
 const mutantLines = ".mutant"
 
-// weaver puts mutants of one file side by side into it. A function that some change gets their
-// bodies in front of its own:
+// weaver merges mutants into a file by prepending guarded function bodies:
 //
 //	func f() int {
-//		if mutantAwake == "name" {
-//			(the body as the mutant has it)
-//		}
-//		(the body as it is)
+//	    if mutantAwake == "name" {
+//	        (mutated body)
+//	    }
+//	    (original body)
 //	}
 type weaver struct {
 	file   string
 	sound  *source
-	bodies [][]string // by declaration: what is put in front of its body
+	bodies [][]string // mutated bodies, by declaration
 }
 
 func newWeaver(file, content string) (*weaver, error) {
@@ -62,7 +61,6 @@ func (w *weaver) add(name, content string) bool {
 
 func (w *weaver) packageName() string { return w.sound.packageName }
 
-// text is the file with all that was added.
 func (w *weaver) text() string {
 	var b strings.Builder
 	done := 0
@@ -90,10 +88,10 @@ type source struct {
 // decl is a declaration. All but a function's body is its head.
 type decl struct {
 	head, body string
-	start      int // of the body, behind its brace
+	start      int // offset after the opening brace
 	line       int // of the body's brace
 	results    bool
-	labels     bool // could be twice in a function then
+	labels     bool // labels prevent duplicating the body
 }
 
 func parseSource(content string) (*source, error) {

@@ -1,7 +1,3 @@
-// Package oidctest is a small identity provider (OpenID Connect) on the loopback address, for tests.
-//
-// It signs in whoever asks, and gives ID tokens only to who knows the verifier of the question (PKCE). It is
-// no provider for anything but tests: it knows one program and asks nobody for a password.
-//
-// All of it is in provider.go.
+// Package oidctest provides a loopback OpenID Connect provider for tests. It supports one client,
+// requires PKCE, and signs in any user without a password.
 package oidctest

@@ -18,16 +18,15 @@ import (
 	"github.com/go-jose/go-jose/v4/jwt"
 )
 
-// ClientID is the program that the provider knows.
+// ClientID is the only registered client.
 const ClientID = "scrip"
 
-// What it calls everybody who signs in, and what it gives them to ask it with.
 const (
 	subject     = "7"
 	accessToken = "x"
 )
 
-// Provider signs in whoever asks, as Says says.
+// Provider is a fake identity provider.
 type Provider struct {
 	URL string
 
@@ -64,21 +63,21 @@ func New(t testing.TB) *Provider {
 	return p
 }
 
-// Says is what the ID tokens have from now on, in place of what they would have.
+// Says sets claim overrides for subsequent ID tokens.
 func (p *Provider) Says(claims map[string]any) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.claims = claims
 }
 
-// SaysAlso is what its userinfo endpoint has from now on, beside the name that it has for the person.
+// SaysAlso sets additional claims for the userinfo endpoint.
 func (p *Provider) SaysAlso(claims map[string]any) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.info = claims
 }
 
-// Enter opens the page of the provider, and returns where it sends the browser.
+// Enter requests an authorization URL and returns its redirect target.
 func (p *Provider) Enter(page string) *url.URL {
 	p.t.Helper()
 	client := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
@@ -106,7 +105,6 @@ func (p *Provider) signIn(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, p.asked.Get("redirect_uri")+"?"+back.Encode(), http.StatusFound)
 }
 
-// token gives an ID token to who knows the verifier of the question.
 func (p *Provider) token(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -15,8 +15,8 @@ import (
 type Server struct {
 	Addr string
 	t    testing.TB
-	dir  string // of the test
-	bin  string // of the programs
+	dir  string
+	bin  string
 	cmd  *exec.Cmd
 }
 
@@ -37,7 +37,7 @@ func Start(t testing.TB) *Server {
 
 func (s *Server) data() string { return filepath.Join(s.dir, "data") }
 
-// Begin starts the server, again after Kill, and returns when it answers.
+// Begin starts or restarts the server and waits until it is ready.
 func (s *Server) Begin() {
 	s.t.Helper()
 	host, port, _ := net.SplitHostPort(s.Addr)
@@ -60,11 +60,11 @@ func (s *Server) Kill() {
 		return
 	}
 	_ = s.cmd.Process.Kill() // it may have ended
-	_ = s.cmd.Wait()         // says that it was killed
+	_ = s.cmd.Wait()         // reports the signal
 	s.cmd = nil
 }
 
-// SQL runs statements, and returns what they say: a row a line, and a | between columns.
+// SQL runs statements and returns one line per row, with columns separated by |.
 func (s *Server) SQL(database, text string) string {
 	s.t.Helper()
 	return s.run("psql", "-X", "-q", "-A", "-t", "-v", "ON_ERROR_STOP=1", "-d", "postgres://shop:secret@"+s.Addr+"/"+database, "-c", text)
@@ -79,16 +79,16 @@ func (s *Server) run(program string, args ...string) string {
 	return string(out)
 }
 
-// command runs a program as somebody who is not root, which the server refuses to be. The files stay the test's own.
+// command uses a user namespace because PostgreSQL will not run as root. The test still owns the
+// files.
 func (s *Server) command(program string, args ...string) *exec.Cmd {
-	// Who ends the first process of a namespace ends all of them: else those that serve connections outlive the server.
+	// The PID namespace keeps backends from outliving the server.
 	args = append([]string{"unshare", "--user", "--map-user=1000", "--map-group=1000", "--pid", "--fork", "--kill-child", filepath.Join(s.bin, program)}, args...)
 	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Env, cmd.Dir = []string{"PATH=/usr/bin:/bin", "HOME=" + s.dir, "LC_ALL=C.UTF-8"}, s.dir
 	return cmd
 }
 
-// programs is the folder of the newest release that is installed.
 func programs(t testing.TB) string {
 	t.Helper()
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin")

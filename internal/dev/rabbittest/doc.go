@@ -1,5 +1,3 @@
-// Package rabbittest is a RabbitMQ server for tests, of Debian's packages in bin/system. All of it is on the loopback and
-// in a folder of the test.
-//
-// All of it is in server.go.
+// Package rabbittest runs RabbitMQ from the Debian packages in bin/system, on loopback and in a
+// temporary directory.
 package rabbittest

@@ -18,13 +18,12 @@ import (
 type Server struct {
 	Addr string
 	t    testing.TB
-	dir  string   // of the test
-	root string   // of the packages
-	env  []string // of all that belongs to it
+	dir  string
+	root string // unpacked packages
+	env  []string
 	node *exec.Cmd
 }
 
-// node is what it is called among Erlang's.
 const node = "scrip@localhost"
 
 // Start serves until the test ends. settings are lines of rabbitmq.conf.
@@ -44,16 +43,16 @@ func Start(t testing.TB, settings ...string) *Server {
 	s.env = []string{
 		"PATH=" + filepath.Join(s.root, "usr/lib/erlang/bin") + ":/usr/bin:/bin", "HOME=" + s.dir,
 		"ERL_EPMD_PORT=" + names, "ERL_EPMD_ADDRESS=127.0.0.1",
-		"ERL_INETRC=" + file("inetrc", "{lookup, [file]}."), // no name server is asked
+		"ERL_INETRC=" + file("inetrc", "{lookup, [file]}."), // disable DNS
 		"RABBITMQ_NODENAME=" + node, "RABBITMQ_DIST_PORT=" + others,
 		"RABBITMQ_CONFIG_FILE=" + file("rabbitmq.conf", append(settings, "listeners.tcp.1 = "+s.Addr)...),
 		"RABBITMQ_ADVANCED_CONFIG_FILE=" + file("advanced.config", "[{kernel, [{inet_dist_use_interface, {127,0,0,1}}]}]."),
 		"RABBITMQ_ENABLED_PLUGINS_FILE=" + file("plugins", "[]."), "RABBITMQ_CONF_ENV_FILE=" + file("env"),
 		"RABBITMQ_FEATURE_FLAGS_FILE=" + filepath.Join(s.dir, "flags"),
 		"RABBITMQ_MNESIA_BASE=" + filepath.Join(s.dir, "data"), "RABBITMQ_LOG_BASE=" + filepath.Join(s.dir, "log"), "RABBITMQ_LOGS=-",
-		"RUNNING_UNDER_SYSTEMD=true", // it is the process that is started, and no child of it
+		"RUNNING_UNDER_SYSTEMD=true", // exec instead of forking
 	}
-	// Without this one the node starts one that stays behind.
+	// Otherwise the node starts an epmd daemon that outlives the test.
 	epmd := s.run("epmd", "usr/lib/erlang/bin/epmd", "-address", "127.0.0.1", "-port", names)
 	t.Cleanup(func() { end(epmd) })
 	t.Cleanup(s.Kill)
@@ -61,7 +60,7 @@ func Start(t testing.TB, settings ...string) *Server {
 	return s
 }
 
-// Begin starts the node, again after Kill, and returns when it serves.
+// Begin starts or restarts the node and waits until it is ready.
 func (s *Server) Begin() {
 	s.t.Helper()
 	s.node = s.run("node", "usr/lib/rabbitmq/lib/rabbitmq_server-*/sbin/rabbitmq-server")
@@ -79,7 +78,7 @@ func (s *Server) Kill() {
 	}
 }
 
-// Call runs a function of the node: its module, name, and list of arguments, as in Erlang.
+// Call invokes an Erlang function on the node, given as "module function [args]".
 func (s *Server) Call(function string) {
 	s.t.Helper()
 	cookie, err := os.ReadFile(filepath.Join(s.dir, ".erlang.cookie"))
@@ -93,7 +92,7 @@ func (s *Server) Call(function string) {
 	}
 }
 
-// run starts a program of the packages. Its output is in a file, which a failed test shows.
+// run starts a packaged binary and logs its output to a file.
 func (s *Server) run(name, pattern string, args ...string) *exec.Cmd {
 	s.t.Helper()
 	found, err := filepath.Glob(filepath.Join(s.root, pattern))

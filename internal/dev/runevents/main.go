@@ -22,7 +22,6 @@ import (
 )
 
 const (
-	// startMax bounds what each part may take to start, on a machine that does much else.
 	startMax = 2 * time.Minute
 	code     = "HELLO-10"
 )
@@ -38,7 +37,7 @@ func main() {
 	}
 }
 
-// run ends with ctx, which is no error.
+// run treats cancellation of ctx as success.
 func run(ctx context.Context, out io.Writer, program string) (err error) {
 	dir, err := os.MkdirTemp("", "scrip-events-")
 	if err != nil {
@@ -69,18 +68,16 @@ func run(ctx context.Context, out io.Writer, program string) (err error) {
 		err = show(ctx, out, came, scrip)
 	}
 	if ctx.Err() != nil {
-		return nil // Ctrl-C is how it ends
+		return nil // interrupted
 	}
 	return err
 }
 
-// arrival is an event that has come to a receiver.
 type arrival struct {
 	at    string // queue or webhook
 	event wire.Event
 }
 
-// tell reads an event, and hands it to who shows it.
 func tell(ctx context.Context, came chan<- arrival, at string, body []byte) error {
 	a := arrival{at: at}
 	if err := json.Unmarshal(body, &a.event); err != nil {
@@ -94,7 +91,7 @@ func tell(ctx context.Context, came chan<- arrival, at string, body []byte) erro
 	}
 }
 
-// redeem says where events go, and uses a code.
+// redeem registers the sink and webhook, then creates and redeems a code.
 func (s *server) redeem(ctx context.Context, queue, receiver string) error {
 	cl, err := client.New(client.Config{URL: s.URL, AppID: s.key.AppID, AppToken: s.key.AppToken})
 	if err != nil {
@@ -127,7 +124,7 @@ func demoVoucher() *wire.VoucherCreate {
 	return &wire.VoucherCreate{Type: wire.VoucherDiscount, Discount: discount}
 }
 
-// show prints what arrives. When the redemption is at both, it says what to try next.
+// show prints events, and a hint once both transports have delivered the redemption.
 func show(ctx context.Context, out io.Writer, came <-chan arrival, s *server) error {
 	redeemed := map[string]bool{}
 	for {
@@ -154,7 +151,6 @@ func show(ctx context.Context, out io.Writer, came <-chan arrival, s *server) er
 	}
 }
 
-// receiver takes webhooks.
 type receiver struct {
 	address string
 	server  *http.Server
@@ -174,11 +170,10 @@ func take(ctx context.Context, came chan<- arrival) http.HandlerFunc {
 	}
 }
 
-// takeFrom reads the queue.
 func takeFrom(ctx context.Context, came chan<- arrival) jetstream.MessageHandler {
 	return func(m jetstream.Msg) {
 		if err := tell(ctx, came, "queue", m.Data()); err == nil {
-			_ = m.Ack() // else it comes again
+			_ = m.Ack() // redelivered on failure
 		}
 	}
 }

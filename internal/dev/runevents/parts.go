@@ -18,7 +18,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// queue is NATS JetStream within this process, with a stream that takes all events.
+// queue is an embedded JetStream server with one stream for all events.
 type queue struct {
 	address string
 	server  *natsserver.Server
@@ -84,7 +84,6 @@ func startReceiver(ctx context.Context, came chan<- arrival) (*receiver, error) 
 	return r, nil
 }
 
-// server is a started Scrip.
 type server struct {
 	URL     string `json:"url"`
 	Welcome string `json:"welcome"`
@@ -95,7 +94,7 @@ type server struct {
 		AppToken string `json:"app_token"`
 	}
 	process *exec.Cmd
-	said    bytes.Buffer // on stderr
+	said    bytes.Buffer
 }
 
 func startScrip(program, data string) (*server, error) {
@@ -109,7 +108,7 @@ func startScrip(program, data string) (*server, error) {
 	if err := s.process.Start(); err != nil {
 		return nil, fmt.Errorf("%w: make build makes it", err)
 	}
-	if err := json.NewDecoder(out).Decode(s); err != nil { // it has ended, or is no Scrip
+	if err := json.NewDecoder(out).Decode(s); err != nil {
 		return nil, fmt.Errorf("scrip does not start: %w\n%s", errors.Join(err, s.stop()), s.said.String())
 	}
 	go func() { _, _ = io.Copy(io.Discard, out) }() // until it ends
@@ -123,7 +122,7 @@ func startScrip(program, data string) (*server, error) {
 	return s, nil
 }
 
-// stop ends the server, unless Ctrl-C has done so: a terminal tells both.
+// stop tolerates a server that already exited on the terminal's interrupt.
 func (s *server) stop() error {
 	if err := s.process.Process.Signal(os.Interrupt); err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return err
@@ -131,7 +130,7 @@ func (s *server) stop() error {
 	return s.process.Wait()
 }
 
-// post asks for what the Go client has no method for.
+// post calls endpoints that the Go client lacks.
 func (s *server) post(ctx context.Context, path string, body any) error {
 	text, err := json.Marshal(body)
 	if err != nil {

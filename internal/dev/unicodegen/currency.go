@@ -16,11 +16,10 @@ type currencyRow struct {
 	digits  int
 }
 
-// retiredCurrencies are rows that were released in a table and that the library
-// does not have any more (U4). So far there are none.
+// retiredCurrencies preserves released currencies that the library has dropped (U4).
 var retiredCurrencies = []currencyRow{}
 
-// currencySource is currency_table.go.
+// currencySource generates currency_table.go.
 func currencySource() ([]byte, error) {
 	rows, err := currencyRows()
 	if err != nil {
@@ -37,10 +36,10 @@ func currencySource() ([]byte, error) {
 	return format.Source(b.Bytes())
 }
 
-// usualDigits are those of a currency that currency-digits.ts does not name.
+// usualDigits applies to currencies omitted from currency-digits.ts.
 const usualDigits = 2
 
-// pagesSource is currency-digits.ts, for the pages.
+// pagesSource generates currency-digits.ts.
 func pagesSource() ([]byte, error) {
 	rows, err := currencyRows()
 	if err != nil {

@@ -17,7 +17,6 @@ import (
 // frozenUnicode is the edition of normalisation 1 (U2).
 const frozenUnicode = "15.0.0"
 
-// errOtherUnicode means that this Go brings another edition of Unicode.
 var errOtherUnicode = errors.New("the tables are frozen at Unicode " + frozenUnicode)
 
 func main() {
@@ -49,7 +48,7 @@ func run(dir, pages string, check bool, notes io.Writer) error {
 	}
 	if err := checkEdition(unicode.Version, norm.Version, cases.UnicodeVersion); err != nil {
 		if check && errors.Is(err, errOtherUnicode) {
-			// Not an error: a test of package coupon holds the table's digest.
+			// A test in package coupon still verifies the table's digest.
 			fmt.Fprintln(notes, "unicodegen: not compared:", err)
 			return nil
 		}
@@ -62,7 +61,7 @@ func run(dir, pages string, check bool, notes io.Writer) error {
 	return place(filepath.Join(dir, "unicode_tables.go"), tables, check)
 }
 
-// checkEdition holds the editions of all sources against the frozen one (U2).
+// checkEdition enforces U2.
 func checkEdition(editions ...string) error {
 	for _, edition := range editions {
 		if edition != frozenUnicode {
@@ -72,7 +71,6 @@ func checkEdition(editions ...string) error {
 	return nil
 }
 
-// place writes the file, or compares it.
 func place(path string, want []byte, check bool) error {
 	if !check {
 		return os.WriteFile(path, want, 0o644)

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// The constants of package coupon for the reasons to refuse a code point.
+// Names of the rejection reasons in package coupon.
 const (
 	refusedControl    = "pointControl"
 	refusedFormat     = "pointFormat"
@@ -19,14 +19,12 @@ const (
 	refusedUnassigned = "pointUnassigned"
 )
 
-// textRange is an inclusive range of code points that share a property, as the
-// Go expression that stands for it.
+// textRange is an inclusive code point range. Its value is a Go expression.
 type textRange struct {
 	lo, hi rune
 	value  string
 }
 
-// textMapping is one code point and what stands for it.
 type textMapping struct {
 	point rune
 	text  string
@@ -34,7 +32,6 @@ type textMapping struct {
 
 type pair struct{ first, second, composed rune }
 
-// tables is what is written.
 type tables struct {
 	refused, whiteSpace, combining []textRange
 	decompositions, foldings       []textMapping
@@ -61,7 +58,7 @@ func collect() (*tables, error) {
 			t.foldings = append(t.foldings, textMapping{point, folded})
 		}
 		if point >= hangulFirst && point <= hangulLast {
-			continue // by arithmetic
+			continue // decomposed algorithmically
 		}
 		decomposed := norm.NFD.String(string(point))
 		if decomposed == string(point) {
@@ -82,13 +79,11 @@ func collect() (*tables, error) {
 	return t, nil
 }
 
-// Capital letters of Cherokee are older than its small ones; the small ones fold
-// to them, and they to themselves.
+// Cherokee folds to upper case, which was encoded first.
 const cherokeeCapitalFirst, cherokeeCapitalLast = 0x13A0, 0x13F5
 
-// foldCase is full default case folding of one text. golang.org/x/text swaps the
-// capital and small letters of Cherokee, so that neither form is stable
-// (golang/go#46101); TestFoldingOfCherokee of package coupon holds the right one.
+// foldCase applies full default case folding. It works around x/text swapping Cherokee cases
+// (golang/go#46101).
 func foldCase(text string) string {
 	var folded strings.Builder
 	fold := cases.Fold()
@@ -102,9 +97,8 @@ func foldCase(text string) string {
 	return folded.String()
 }
 
-// compositionOf finds the pair that composes to point, if point is composed to.
-// The pair is the last code point of the full decomposition, and what all before
-// it compose to.
+// compositionOf returns the pair that composes to point, if any: the composed prefix of its
+// decomposition and the last code point.
 func compositionOf(point rune, decomposed string) (pair, bool, error) {
 	if norm.NFC.String(decomposed) != string(point) {
 		return pair{}, false, nil // excluded from composition
@@ -130,7 +124,7 @@ func everyPoint(yield func(rune) bool) {
 	}
 }
 
-// ranges gathers neighbours with one value; an empty value is in no range.
+// ranges merges adjacent code points with the same non-empty value.
 func ranges(value func(rune) string) []textRange {
 	var all []textRange
 	for point := range everyPoint {
@@ -147,8 +141,8 @@ func ranges(value func(rune) string) []textRange {
 	return all
 }
 
-// refusal is why a code may not have the code point. Line and paragraph
-// separators count as control characters: they break lines of files.
+// refusal returns why a code point is invalid in codes. Line and paragraph separators count as
+// control characters because they break line-based files.
 func refusal(point rune) string {
 	switch {
 	case unicode.In(point, unicode.Cc, unicode.Zl, unicode.Zp):

@@ -1,4 +1,3 @@
-// Wordsgen makes the constants of package vocabulary of its words.txt. go generate runs it in the folder of that package.
-//
-// All of it is in main.go.
+// Wordsgen generates package vocabulary's constants from words.txt. It runs in that package's
+// directory.
 package main

@@ -5,11 +5,10 @@ import (
 	"fmt"
 )
 
-// Some programs put a cell in quotes and leave the quotes inside as they are, or write \" for one. Others
-// write 42" without any. A spreadsheet that did not part the cells of a line puts the whole of it in quotes.
-// Such a line has one meaning as long as it gives as many cells as the header has.
+// Lenient parsing accepts unescaped inner quotes, \" escapes, unquoted cells such as 42", and
+// wholly quoted lines, provided the cell count matches the header.
 
-// again reads the line of a bad row in that way. It reports whether that gave a row.
+// again reparses a malformed line and reports whether it succeeded.
 func (r *Reader) again(lost int) bool {
 	if !r.careless || r.torn || lost > 0 || r.begin < 0 || r.second >= 0 {
 		return false
@@ -21,7 +20,7 @@ func (r *Reader) again(lost int) bool {
 	return true
 }
 
-// unwrap reads the only cell of a row as a line. It is left as it is where that gives no row.
+// unwrap reparses a row's only cell as a line, if possible.
 func (r *Reader) unwrap() {
 	if !r.careless || len(r.ends) != 1 || r.widths[0] < 2 || r.second >= 0 || bytes.IndexByte(r.row, '"') < 0 {
 		return
@@ -29,8 +28,7 @@ func (r *Reader) unwrap() {
 	r.carelessly(r.row)
 }
 
-// carelessly puts the cells of a line into row and ends, and reports whether they are a row without doubt. Else
-// it leaves them as they were.
+// carelessly replaces row and ends only if line parses unambiguously.
 func (r *Reader) carelessly(line []byte) (ok bool) {
 	row, ends := r.row, r.ends
 	r.row, r.ends = make([]byte, 0, len(line)), nil
@@ -41,7 +39,7 @@ func (r *Reader) carelessly(line []byte) (ok bool) {
 }
 
 func (r *Reader) parts(line []byte) bool {
-	quoted, plain := false, false // a cell in quotes, and a quote in another one
+	quoted, plain := false, false // saw a quoted cell; saw a quote in an unquoted cell
 	for more := true; more; {
 		begin := len(r.row)
 		if cell := bytes.TrimLeft(line, " "); len(cell) > 0 && cell[0] == '"' {
@@ -69,13 +67,12 @@ func (r *Reader) parts(line []byte) bool {
 	return (!quoted || !plain) && (r.widths[0] == 0 || len(r.ends) == r.widths[0])
 }
 
-// isConstant reports a formula that is a text, ="0012". Programs write it so that a spreadsheet keeps the zeros.
+// isConstant recognizes ="0012", which preserves leading zeros in spreadsheets.
 func isConstant(cell []byte) bool {
 	n := len(cell) - 1
 	return n > 1 && cell[0] == '=' && cell[1] == '"' && bytes.IndexByte(cell[2:], '"') == n-2
 }
 
-// constants takes the texts out of such formulas.
 func (r *Reader) constants() {
 	begin := 0
 	for i, end := range r.ends {
@@ -86,7 +83,7 @@ func (r *Reader) constants() {
 	}
 }
 
-// closing finds the quote that ends a cell: what parts the cells, or nothing, follows it.
+// closing finds the quote followed by a delimiter or end of line.
 func (r *Reader) closing(text []byte) int {
 	for i, c := range text {
 		if c == '"' && (i+1 == len(text) || text[i+1] == r.comma) && (i == 0 || text[i-1] != '\\') {
@@ -96,8 +93,7 @@ func (r *Reader) closing(text []byte) int {
 	return -1
 }
 
-// inside adds what stands in quotes. Of quotes that are not marked there must be pairs: else one may have ended
-// the cell.
+// inside appends quoted text. Unescaped quotes must be paired, or the cell's end is ambiguous.
 func (r *Reader) inside(text []byte) bool {
 	bare := 0
 	for i := 0; i < len(text); i++ {
@@ -112,8 +108,8 @@ func (r *Reader) inside(text []byte) bool {
 	return bare%2 == 0
 }
 
-// tooMany refuses a row with too many cells. Empty ones at its end are nothing: a spreadsheet writes them
-// for columns that were only coloured.
+// tooMany enforces ColumnsMax. Lenient mode ignores trailing empty cells, which spreadsheets write
+// for formatted columns.
 func (r *Reader) tooMany() string {
 	for n := len(r.ends); r.careless && n > ColumnsMax && r.ends[n-1] == r.ends[n-2]; n-- {
 		r.ends = r.ends[:n-1]

@@ -16,11 +16,11 @@ const (
 	cellStart = iota
 	cellPlain
 	cellQuoted
-	cellQuoteSeen // a quote inside a quoted cell: its end, or half of a pair
+	cellQuoteSeen // closing quote, or first of a pair
 )
 
-// readRow reads one row into row and ends. The reason is returned why it is bad; it was
-// read to the end of its first line then.
+// readRow parses one row. For a malformed row it consumes only the first line and returns the
+// reason.
 func (r *Reader) readRow() (bad string, err error) {
 	state, size := cellStart, 0
 	for {
@@ -62,10 +62,9 @@ func (r *Reader) readRow() (bad string, err error) {
 	}
 }
 
-// alone reports that no LF follows the CR that was just read.
 func (r *Reader) alone() bool { return r.ended() || r.buf[r.at] != '\n' }
 
-// unclosed ends a bad row with its first line: the reader goes back to the second.
+// unclosed rewinds to a malformed row's second line.
 func (r *Reader) unclosed() string {
 	if r.second >= 0 {
 		r.at, r.next = r.second, r.line+1
@@ -74,7 +73,6 @@ func (r *Reader) unclosed() string {
 	return "a quote is not closed, or one inside a quoted cell is not doubled; resumed at the next line"
 }
 
-// step takes one byte of a row.
 func (r *Reader) step(state int, c byte, bad string) (int, string) {
 	switch state {
 	case cellQuoted:
@@ -110,8 +108,7 @@ func (r *Reader) step(state int, c byte, bad string) (int, string) {
 	return state, bad
 }
 
-// endCell remembers where a cell ends. Of a bad row nothing more is kept, so
-// that its length costs no memory.
+// endCell stores nothing for malformed rows, which bounds memory.
 func (r *Reader) endCell(bad string) int {
 	if bad == "" {
 		r.ends = append(r.ends, len(r.row))
@@ -126,7 +123,7 @@ func either(first, second string) string {
 	return second
 }
 
-// endRow closes the last cell, without the CR of the line's end.
+// endRow closes the last cell, trimming a trailing CR.
 func (r *Reader) endRow(state int, bad string) string {
 	if n := len(r.row); state == cellPlain && n > 0 && r.row[n-1] == '\r' {
 		r.row = r.row[:n-1]
@@ -135,18 +132,17 @@ func (r *Reader) endRow(state int, bad string) string {
 	return either(bad, r.check())
 }
 
-// swallowed reports a cell of several lines in which other rows stand, since a quote that was
-// not closed met another one: a line begins with a key like that of the row, or has a key
-// that looks like it and each line, or the row itself, has as many cells as that makes likely.
+// swallowed detects rows merged into a multi-line cell by two stray quotes, by comparing each
+// line's key and width with the row's.
 func (r *Reader) swallowed(cells []string) bool {
 	own, width := "", r.widths[0]
 	if r.key < len(cells) {
 		own = cells[r.key]
 	}
 	if strings.Contains(strings.TrimSpace(r.lines(own)), "\n") {
-		return true // no key has two lines
+		return true // keys are single-line
 	}
-	own, _, _ = strings.Cut(own, string(rune(r.comma))) // a stray quote before the key makes the next cell a part of it
+	own, _, _ = strings.Cut(own, string(rune(r.comma))) // a stray quote can merge the key with the next cell
 	ragged := len(cells) != width
 	for i, cell := range cells {
 		alike, whole := false, true
@@ -169,8 +165,8 @@ func (r *Reader) swallowed(cells []string) bool {
 	return false
 }
 
-// others cuts the lines of a cell as if each were a row, with what stands before and after the cell.
-// The one that has the row's own key is none of them: it says nothing.
+// others splits a cell's lines into candidate rows, including adjacent cells and excluding the line
+// with the row's own key.
 func (r *Reader) others(cells []string, cell int, lines []string) [][]string {
 	rows := make([][]string, len(lines))
 	for n, line := range lines {
@@ -185,7 +181,6 @@ func (r *Reader) others(cells []string, cell int, lines []string) [][]string {
 	return rows[1:]
 }
 
-// lines ends the lines of a cell with LF where the text has others.
 func (r *Reader) lines(cell string) string {
 	if !r.cr {
 		return cell
@@ -195,7 +190,7 @@ func (r *Reader) lines(cell string) string {
 
 const digits = "0123456789"
 
-// numbered reports two keys that differ in their digits alone.
+// numbered reports whether two keys differ only in digits.
 func numbered(a, b string) bool {
 	return len(a) == len(b) && len(a) >= 5 && strings.ContainsAny(a, digits) && strings.Map(noDigit, a) == strings.Map(noDigit, b)
 }
@@ -207,8 +202,7 @@ func noDigit(c rune) rune {
 	return c
 }
 
-// shape is what keys of one list have in common: their length, and where they have
-// something else than letters and digits. Short ones also have their letters where others have.
+// shape reduces a key to its length and punctuation, plus character classes if it is short.
 func shape(key string) string {
 	const short = 5
 	return strings.Map(func(c rune) rune {

@@ -13,59 +13,56 @@ import (
 // ColumnsMax bounds the cells of a row.
 const ColumnsMax = 256
 
-// Options say how a text is written. The zero value is a file of RFC 4180.
+// Options configures a Reader. The zero value is RFC 4180.
 type Options struct {
-	Comma byte // what parts the cells; 0 for a comma
-	Line  int  // the number of the first line; 0 for 1
-	CR    bool // a CR alone ends a line too; else it is a part of its cell
-	// Careless reads lines whose quotes are not doubled, where they have one meaning, and overlooks
-	// empty cells beyond ColumnsMax.
+	Comma byte // delimiter; defaults to a comma
+	Line  int  // first line number; defaults to 1
+	CR    bool // a bare CR also ends a line
+	// Careless accepts unambiguous unescaped quotes, and empty cells beyond ColumnsMax.
 	Careless bool
 }
 
-// Reader reads one text.
+// Reader reads CSV rows.
 type Reader struct {
 	in      io.Reader
-	err     error  // of in; it is told after everything that came before it
-	buf     []byte // of which from at to end is to be read
+	err     error  // input error, returned after buffered data
+	buf     []byte // buf[at:end] is unread
 	at, end int
-	second  int // where the row's second line begins in buf; -1 while it has one
-	first   int // cells that end in the first line, of a row that has a second
+	second  int // offset of the row's second line, or -1
+	first   int // cells completed in a multi-line row's first line
 
 	comma byte
 	cr    bool
-	key   int // the column that tells rows apart; -1 while nobody has named one
-	line  int // of the row that was read last
+	key   int // key column, or -1
+	line  int // of the current row
 	next  int
-	row   []byte   // cells of one row, unquoted, one after the other
+	row   []byte   // unquoted cells, concatenated
 	ends  []int    // their ends in row
 	out   []string // reused
 
-	careless bool // as Options have it
-	begin    int  // of the row in buf; -1 where it is too long to be kept
+	careless bool
+	begin    int  // row offset in buf; -1 if too long
 	torn     bool // a quote was not closed
-	cutOff   bool // the row that was read last has no end of a line
+	cutOff   bool // the row has no line terminator
 
-	lost   int    // the line whose quote was not closed, until a row makes sense again; else 0
-	widths [2]int // cells of the first row and of the one before this
+	lost   int    // line of the unclosed quote while resyncing, else 0
+	widths [2]int // cell counts of the first and previous rows
 }
 
-// Error is a row that cannot be read. The reader has moved past it, so that the rows after it
-// are read all the same.
+// Error describes a malformed row. Reading can continue.
 type Error struct {
 	Line    int
 	Message string
-	// Code is what stands in the column that Key named, or in the first, as far as it was read.
+	// Code is the key cell, or else the first, as far as it was parsed.
 	Code string
 }
 
-// Error gives the line and what is wrong with it.
+// Error returns the line number and message.
 func (e *Error) Error() string { return fmt.Sprintf("line %d: %s", e.Line, e.Message) }
 
-// bufferBytes is what is read at once, at least.
 const bufferBytes = 64 << 10
 
-// New reads from in, which it buffers. It reads nothing before the first Read.
+// New returns a buffered Reader. It does no I/O until Read.
 func New(in io.Reader, o Options) *Reader {
 	if o.Comma == 0 {
 		o.Comma = ','
@@ -73,12 +70,11 @@ func New(in io.Reader, o Options) *Reader {
 	return &Reader{in: in, next: max(o.Line, 1), second: -1, comma: o.Comma, cr: o.CR, careless: o.Careless, key: -1, buf: make([]byte, bufferBytes)}
 }
 
-// Key names the column that tells the rows apart, counted from 0. With it, a row is noticed that
-// two stray quotes have made of several.
+// Key sets the zero-based key column, which enables detection of rows merged by stray quotes.
 func (r *Reader) Key(column int) { r.key = column }
 
-// ended reports that the input has nothing more; err says why. It keeps the part from which the
-// row may have to be read again.
+// ended refills the buffer, retaining data needed to rewind, and reports whether the input is
+// exhausted.
 func (r *Reader) ended() bool {
 	for r.end == r.at && r.err == nil {
 		keep := r.at
@@ -112,14 +108,14 @@ func (r *Reader) read() {
 	r.end += n
 }
 
-// Line returns the line on which the row that was read last begins.
+// Line returns the line where the last row began.
 func (r *Reader) Line() int { return r.line }
 
-// CutOff reports that the text ends in the row that was read last, without the end of a line.
+// CutOff reports whether the input ended in the last row without a line terminator.
 func (r *Reader) CutOff() bool { return r.cutOff }
 
-// Read returns the cells of the next row that is not empty, valid until the next call. At the end
-// the error is io.EOF; an *Error concerns this row alone; any other error is the input's.
+// Read returns the next non-empty row, valid until the next call, or io.EOF. An *Error affects only
+// that row; other errors come from the input.
 func (r *Reader) Read() ([]string, error) {
 	for {
 		r.line = r.next
@@ -157,11 +153,10 @@ func (r *Reader) Read() ([]string, error) {
 	}
 }
 
-// plainLine returns the next line where it is in the buffer, short enough, and without a quote or
-// a CR inside. Most are so, and readRow would take several times as long for the same.
+// plainLine is the fast path for buffered, unquoted lines within the size limit.
 func (r *Reader) plainLine() (line []byte, ok bool) {
 	n := r.lineEnd()
-	if n < 0 && r.err == nil && r.at > 0 { // the rest of a row that was read in part
+	if n < 0 && r.err == nil && r.at > 0 { // complete a partial row
 		r.keepFrom(r.at)
 		r.read()
 		n = r.lineEnd()
@@ -185,13 +180,13 @@ func (r *Reader) plainLine() (line []byte, ok bool) {
 	return line, true
 }
 
-// lineEnd returns how many bytes of the buffer come before the end of a line; -1 where none is.
+// lineEnd returns the offset of the next line terminator, or -1.
 func (r *Reader) lineEnd() int {
 	rest := r.buf[r.at:r.end]
 	if !r.cr {
 		return bytes.IndexByte(rest, '\n')
 	}
-	const usual = 256 // of a file that ends its lines with CR alone, an LF is not looked for to its end
+	const usual = 256 // avoids scanning a whole CR-only buffer for LF
 	for from := 0; from < len(rest); from += usual {
 		some := rest[from:min(from+usual, len(rest))]
 		n := bytes.IndexByte(some, '\n')
@@ -208,7 +203,6 @@ func (r *Reader) lineEnd() int {
 	return -1
 }
 
-// cut takes the cells of a line without quotes.
 func (r *Reader) cut(line []byte) (bad string) {
 	for {
 		n := bytes.IndexByte(line, r.comma)
@@ -223,8 +217,8 @@ func (r *Reader) cut(line []byte) (bad string) {
 	}
 }
 
-// senseless refuses what follows a quote that was not closed until a row is as wide as
-// others are: a line of somebody's note must not become a code.
+// senseless rejects lines after an unclosed quote until the width matches, so text from a note
+// cannot become a code.
 func (r *Reader) senseless() string {
 	width := len(r.ends)
 	if r.lost > 0 && width != r.widths[0] && width != r.widths[1] {
@@ -237,7 +231,7 @@ func (r *Reader) senseless() string {
 	return ""
 }
 
-// cells cuts the row into strings. They are copies, in one allocation.
+// cells copies the row to strings in one allocation.
 func (r *Reader) cells() []string {
 	whole, begin := string(r.row), 0
 	r.out = r.out[:0]
@@ -251,7 +245,6 @@ func (r *Reader) cells() []string {
 	return r.out
 }
 
-// code is for an Error.
 func (r *Reader) code() string {
 	if code := r.Cell(r.key); code != "" {
 		return code
@@ -259,7 +252,7 @@ func (r *Reader) code() string {
 	return r.Cell(0)
 }
 
-// Cell returns the first line of a cell, as far as it was read, also of a bad row.
+// Cell returns the parsed part of a cell's first line, even for a malformed row.
 func (r *Reader) Cell(i int) string {
 	begin, end := 0, len(r.row)
 	if i < 0 || i > len(r.ends) || r.second >= 0 && i > r.first {
@@ -281,7 +274,6 @@ func (r *Reader) Cell(i int) string {
 	return text
 }
 
-// check looks at a row that was read to its end.
 func (r *Reader) check() (bad string) {
 	if bad = r.tooMany(); bad == "" && !r.validText() {
 		bad = "not valid UTF-8: save the file as CSV UTF-8"
@@ -289,8 +281,7 @@ func (r *Reader) check() (bad string) {
 	return bad
 }
 
-// validText looks at each cell: half a character at the end of one and half at the start
-// of the next are none.
+// validText checks UTF-8 per cell, so a rune cannot span two.
 func (r *Reader) validText() bool {
 	if !utf8.Valid(r.row) {
 		return false

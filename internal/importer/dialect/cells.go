@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
-// none reports what programs write where there is nothing.
 func none(cell string) bool {
 	switch strings.ToLower(cell) {
 	case "", "null", `\n`, "nil", "none", "n/a", "(null)", "[null]", "<null>", "–", "—":
@@ -21,7 +20,7 @@ func none(cell string) bool {
 	return false
 }
 
-// neutral reports a value that restricts nothing.
+// neutral reports whether cell means "no restriction".
 func neutral(cell string) bool {
 	switch strings.ToLower(cell) {
 	case "all", "all customers", "everyone", "[]", "{}", "a:0:{}", "-":
@@ -32,7 +31,7 @@ func neutral(cell string) bool {
 	return none(cell) || said && !flag || bad == "" && v == "0" || emptyObject(cell)
 }
 
-// emptyObject reports an object of JSON, or as Python writes it, whose members all say nothing: {"minimum_amount": null}.
+// emptyObject recognizes a JSON or Python object with only null or false values.
 func emptyObject(cell string) bool {
 	if !strings.HasPrefix(cell, "{") {
 		return false
@@ -59,14 +58,13 @@ func emptyObject(cell string) bool {
 
 var (
 	plainNumber = regexp.MustCompile(`^-?[0-9]+(\.[0-9]+)?$`)
-	// thousands in the English way, and a fraction with a comma.
+	// 1,250.00 and 1.250,00.
 	english  = regexp.MustCompile(`^-?[0-9]{1,3}(,[0-9]{3})+\.[0-9]+$`)
 	european = regexp.MustCompile(`^-?([0-9]+|[0-9]{1,3}(\.[0-9]{3})+),([0-9]{1,2}|[0-9]{4,})$`)
-	// thousands are those of a count, which has no fraction.
+	// thousands matches grouped integers.
 	thousands = regexp.MustCompile(`^[1-9][0-9]{0,2}([,.][0-9]{3})+$`)
 )
 
-// whole reads how often something was done or can be.
 func whole(cell string) (number, bad string) {
 	if thousands.MatchString(cell) {
 		cell = strings.NewReplacer(",", "", ".", "").Replace(cell)
@@ -77,8 +75,8 @@ func whole(cell string) (number, bad string) {
 	return number, ""
 }
 
-// decimal reads a number with a currency or a sign for per cent beside it. What it returns has
-// a point, no zeros at the end of its fraction, and no thousands marks.
+// decimal normalizes a number to use a decimal point, without currency, percent sign, grouping or
+// trailing zeros.
 func decimal(cell string) (number, bad string) {
 	number = strings.Map(func(c rune) rune {
 		if unicode.IsSpace(c) || unicode.Is(unicode.Sc, c) || c == '%' {
@@ -119,8 +117,8 @@ func isNegative(cell string) bool {
 	return strings.HasPrefix(number, "-")
 }
 
-// when reads an instant. Without a zone it stays so, and a day stays a day unless the code ends
-// or begins with its morning. What is not understood is left to the reader of all files.
+// when normalizes a timestamp without adding a zone. Dates remain dates unless the flag requests
+// start of day. Unknown formats pass through to the generic reader.
 func when(cell string, morning bool) string {
 	if strings.HasPrefix(cell, "0000-00-00") || cell == "0" {
 		return ""
@@ -144,7 +142,8 @@ func when(cell string, morning bool) string {
 	if _, err := time.Parse(time.DateOnly, cell); err == nil && morning {
 		return cell + "T00:00:00"
 	}
-	if morning && !strings.Contains(cell, ":") && strings.Trim(cell, "0123456789") != "" { // 30.06.2031, since somebody saved the file again
+	// reformatted by a spreadsheet, such as 30.06.2031
+	if morning && !strings.Contains(cell, ":") && strings.Trim(cell, "0123456789") != "" {
 		return cell + " 00:00:00"
 	}
 	if at := since1970(cell); at != "" && len(cell) >= len("1772355600") {
@@ -153,9 +152,9 @@ func when(cell string, morning bool) string {
 	return cell
 }
 
-// since1970 reads seconds, or milliseconds where they are so many; "" for what is no number.
+// since1970 converts Unix seconds or milliseconds, or returns "".
 func since1970(cell string) string {
-	const milliseconds = 1e11 // as seconds they are after the year 5000
+	const milliseconds = 1e11 // as seconds, after the year 5000
 	n, err := strconv.ParseInt(cell, 10, 64)
 	switch {
 	case err != nil || n <= 0:
@@ -166,7 +165,7 @@ func since1970(cell string) string {
 	return time.Unix(n, 0).UTC().Format(time.RFC3339)
 }
 
-// minus subtracts amounts, with as many digits behind the point as the longer one has.
+// minus returns a - b with the greater precision of the two.
 func minus(a, b string) (rest, bad string) {
 	for _, one := range []*string{&a, &b} {
 		if !plainNumber.MatchString(*one) {

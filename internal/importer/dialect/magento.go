@@ -27,7 +27,7 @@ var mageworxCards = system{
 	name:   "mageworx-gift-cards",
 	family: "magento",
 	title:  "MageWorx Gift Cards for Magento",
-	proof:  3, // others have the names of two
+	proof:  3, // other formats share two of these names
 	about:  "`gift_cards_export_file.csv`.",
 	columns: []column{
 		{name: "Card Code", mark: 1, to: code, how: text, says: "the code"},

@@ -62,14 +62,14 @@ func finishMagentoRule(r *row) (refused string) {
 	}
 }
 
-// couponEnd sets the last day of a coupon from the moment in its own table, which is the beginning of that day.
+// couponEnd sets the last valid day from the coupon table, which stores the start of that day.
 func (r *row) couponEnd() {
 	if at := r.theirs("expiration_date"); r.out[end] == "" && !none(at) {
 		r.out[end], _, _ = strings.Cut(when(at, false), "T")
 	}
 }
 
-// hasConditions reports a tree of conditions that is not empty, as JSON or as older versions write it.
+// hasConditions recognizes a non-empty condition tree in JSON or PHP serialization.
 func hasConditions(tree string) bool {
 	_, conditions, found := strings.Cut(tree, `"conditions"`)
 	conditions = strings.TrimLeft(conditions, ": ;")

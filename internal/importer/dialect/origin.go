@@ -10,47 +10,46 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
-// Unit says what an amount of 1 is worth.
+// Unit is the unit of a format's amounts.
 type Unit uint8
 
 const (
-	// Major is 1 euro.
+	// Major units are, for example, euros.
 	Major Unit = iota
-	// Minor is 1 cent.
+	// Minor units are, for example, cents.
 	Minor
-	// Unsaid is for files that may have either.
+	// Unsaid means that a file may use either.
 	Unsaid
 )
 
-// Origin reads the rows of one file of another system. It is for one goroutine.
+// Origin translates the rows of one file. It is not safe for concurrent use.
 type Origin struct {
 	sys     *system
 	header  []string
-	columns []*column // of the header; nil for one that nobody knows
+	columns []*column // parallel to header; nil if unknown
 	at      map[string]int
-	targets []target // the columns of ours that are written
-	others  []int    // cells that pass through
-	names   []string // of targets and others
-	lost    []Loss   // by the header
-	skipped []bool   // columns whose codes are left out where they would lose what cannot be carried over
-	dropped []bool   // columns of which the codes may lose what cannot be carried over
+	targets []target // output columns
+	others  []int    // pass-through column indexes
+	names   []string // output header
+	lost    []Loss   // parallel to header
+	skipped []bool   // columns whose losses reject the row
+	dropped []bool   // columns whose losses are accepted
 	seen    string   // for row.differs
 	row     row
 	ours    []string
 
-	corrected func(code, columns string) bool // nil where nobody has said
+	corrected func(code, columns string) bool // optional
 }
 
-// Loss is a column with content that cannot be carried over.
+// Loss describes a column whose content cannot be imported.
 type Loss struct {
-	Column string // as the file has it
+	Column string // source header
 	Reason string
 	Rows   int64
-	Code   string // the first one that loses by it
+	Code   string // first affected code
 }
 
-// Recognise returns the reader for the files whose header this is; nil for a file of no
-// system that is known here.
+// Recognise returns the translator for header, or nil if the format is unknown.
 func Recognise(header []string) *Origin {
 	names := folded(header)
 	var best *Origin
@@ -65,13 +64,13 @@ func Recognise(header []string) *Origin {
 		}
 		best, most = open(&systems[i], header), n
 		if best.Refused() == "" && best.Key() < 0 {
-			best = nil // another one with as many marks may have the column of codes
+			best = nil // a format with an equal score may have the code column
 		}
 	}
 	return best
 }
 
-// Named returns the reader for the files of a system of Names.
+// Named returns the translator for a format or family name.
 func Named(name string, header []string) (*Origin, error) {
 	names := folded(header)
 	var best *system
@@ -92,7 +91,7 @@ func Named(name string, header []string) (*Origin, error) {
 	return o, nil
 }
 
-// Names lists what Named knows.
+// Names lists the supported formats.
 func Names() (names []string) {
 	for i := range systems {
 		names = append(names, systems[i].name)
@@ -100,11 +99,11 @@ func Names() (names []string) {
 	return names
 }
 
-// SameName reports that two headers are the same but for case and the signs between words.
+// SameName compares headers, ignoring case and separators.
 func SameName(a, b string) bool { return fold(a) == fold(b) }
 
-// KeepingPersons returns a reader of the same file that keeps names and addresses as metadata.
-// Call it before Skip and Drop.
+// KeepingPersons returns a translator that stores names and addresses as metadata. Call it before
+// Skip and Drop.
 func (o *Origin) KeepingPersons() *Origin {
 	s := *o.sys
 	s.columns = slices.Clone(s.columns)
@@ -146,8 +145,8 @@ func open(s *system, header []string) *Origin {
 	return o
 }
 
-// bind finds the column of the table for each one of the header. Where two go by names of one,
-// the name counts that stands first in the table, whatever their order; the other column passes through.
+// bind matches headers to the format's columns. Of two aliases, the one listed first wins and the
+// other passes through.
 func (o *Origin) bind(names []string) {
 	rank := map[string]int{}
 	o.columns = make([]*column, len(names))
@@ -159,7 +158,7 @@ func (o *Origin) bind(names []string) {
 		before, taken := o.at[c.key()]
 		switch {
 		case !taken:
-		case c.to == nothing: // several of one kind, as meta:…
+		case c.to == nothing: // repeatable, such as meta:…
 			o.columns[i] = c
 			continue
 		case nth >= rank[c.key()]:
@@ -171,19 +170,19 @@ func (o *Origin) bind(names []string) {
 	}
 }
 
-// Name is what --from calls the format.
+// Name returns the format's --from value.
 func (o *Origin) Name() string { return o.sys.name }
 
-// Title is its name in a sentence.
+// Title returns the format's display name.
 func (o *Origin) Title() string { return o.sys.title }
 
-// Unit says what the amounts are that Row returns.
+// Unit returns the unit of the amounts from Row.
 func (o *Origin) Unit() Unit { return o.sys.unit }
 
-// Digits are how many decimals a currency has in the smallest unit of that system, where ISO 4217 has others.
+// Digits returns the currency exponents that differ from ISO 4217.
 func (o *Origin) Digits() map[string]int { return o.sys.digits }
 
-// Refused says why nothing of the file can be imported; "" for most.
+// Refused returns why the whole file is rejected, or "".
 func (o *Origin) Refused() string {
 	if o.sys.refused != "" && o.Key() < 0 {
 		return o.sys.refused
@@ -196,10 +195,10 @@ func (o *Origin) Refused() string {
 	return ""
 }
 
-// Bare reports a file that does not say what its codes give, so that a campaign has to.
+// Bare reports whether the format lacks values and so requires a campaign.
 func (o *Origin) Bare() bool { return o.sys.bare }
 
-// Notes are what somebody should know who imports the file.
+// Notes returns caveats for the import report.
 func (o *Origin) Notes() []string {
 	notes, limits := slices.Clone(o.sys.notes), ""
 	var persons []string
@@ -225,19 +224,19 @@ func (o *Origin) Notes() []string {
 	return notes
 }
 
-// Drop accepts that the codes lose what a column says, as far as it cannot be carried over.
+// Drop accepts the losses of column i.
 func (o *Origin) Drop(i int) { o.dropped[i] = true }
 
-// Skip refuses the rows that would lose what a column says.
+// Skip rejects rows with a loss in column i.
 func (o *Origin) Skip(i int) { o.skipped[i] = true }
 
-// Dropped reports a column of which nothing is read.
+// Dropped reports whether column i is ignored entirely.
 func (o *Origin) Dropped(i int) bool {
 	c := o.columns[i]
 	return o.dropped[i] && (c == nil || c.how == lost || c.how == same || c.how == kept)
 }
 
-// Means says how a column of the file is understood; "" for one that passes through.
+// Means describes column i, or returns "" if it is unknown or dropped.
 func (o *Origin) Means(i int) string {
 	switch c := o.columns[i]; {
 	case c == nil, o.Dropped(i):
@@ -249,16 +248,14 @@ func (o *Origin) Means(i int) string {
 	}
 }
 
-// withoutMarks takes the marks of a page out of a text.
 func withoutMarks(text string) string { return strings.NewReplacer("`", "", "**", "").Replace(text) }
 
-// Key is the column of the file that has the codes; -1 if there is none.
+// Key returns the index of the code column, or -1.
 func (o *Origin) Key() int {
 	return slices.IndexFunc(o.columns, func(c *column) bool { return c != nil && c.to == code })
 }
 
-// Header is the column of the file from which one that Row returns is filled; that one itself where it passes through
-// or comes from several.
+// Header returns the source header of an output column, or its own name if there is none.
 func (o *Origin) Header(ours string) string {
 	var names []string
 	for i, c := range o.columns {
@@ -272,7 +269,7 @@ func (o *Origin) Header(ours string) string {
 	return strings.Join(names, " or ")
 }
 
-// InTheirs puts the column of the file into a text that says something of one of ours.
+// InTheirs replaces a message's leading output column with its source header.
 func (o *Origin) InTheirs(text string) string {
 	for _, name := range targetNames[code:] {
 		if rest, ok := strings.CutPrefix(text, name); ok && (strings.HasPrefix(rest, " is ") || strings.HasPrefix(rest, " indicates ")) {
@@ -282,10 +279,10 @@ func (o *Origin) InTheirs(text string) string {
 	return text
 }
 
-// Columns are the headers of what Row returns, in the names of docs/reference/import-formats.md.
+// Columns returns the header for the results of Row.
 func (o *Origin) Columns() []string { return o.names }
 
-// Lost lists the columns with content that cannot be carried over, as far as rows were read.
+// Lost returns the unaccepted losses so far.
 func (o *Origin) Lost() (lost []Loss) {
 	for _, l := range o.lost {
 		if l.Rows > 0 {
@@ -295,8 +292,7 @@ func (o *Origin) Lost() (lost []Loss) {
 	return lost
 }
 
-// Row translates a row. What it returns is valid until the next call. Refused says why this
-// row cannot be imported.
+// Row translates a row or returns why it is rejected. The result is valid until the next call.
 func (o *Origin) Row(cells []string) (ours []string, refused string) {
 	r := &o.row
 	r.cells, r.out, r.losses = cells, [targetsEnd]string{}, r.losses[:0]
@@ -328,8 +324,7 @@ func folded(header []string) []string {
 	return names
 }
 
-// fold leaves letters and digits of a name, in small letters, and the sign that tells a name
-// like Expired? from Expired.
+// fold lowercases name and keeps only letters, digits and combining marks.
 func fold(name string) string {
 	return strings.Map(func(c rune) rune {
 		if unicode.IsLetter(c) || unicode.IsDigit(c) || unicode.IsMark(c) {

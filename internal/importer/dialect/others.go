@@ -40,11 +40,11 @@ var talonOne = system{
 	},
 }
 
-// stripeDigits are from the special cases and the zero-decimal currencies of docs.stripe.com/currencies.
+// stripeDigits follows docs.stripe.com/currencies.
 var stripeDigits = map[string]int{
-	"ISK": 2, // its aurar are gone, and the API keeps their place for older clients: 500 is 5 krónur
+	"ISK": 2, // kept for compatibility: 500 is 5 krónur
 	"UGX": 2, // likewise: 500 is 5 shillings
-	"MGA": 0, // an ariary has five iraimbilanja, which is no decimal: 5 is 5 ariary
+	"MGA": 0, // non-decimal subunit: 5 is 5 ariary
 }
 
 var stripeCodes = system{
@@ -74,8 +74,8 @@ var stripeCodes = system{
 	bare:   true,
 }
 
-// finishStripeCode notices that codes of several coupons would all give the same. The currency of a least amount goes
-// beside it, for the reader to compare with the project's.
+// finishStripeCode flags files with several coupons, and appends the minimum amount's currency for
+// the reader to validate.
 func finishStripeCode(r *row) (refused string) {
 	if r.differs("coupon") {
 		r.lose("coupon", r.o.sys.says("coupon"))
@@ -95,7 +95,7 @@ var stripeCoupons = system{
 	family: "stripe",
 	title:  "Stripe coupons",
 	about:  "The fields of `GET /v1/coupons` as columns.",
-	unit:   Unsaid, // of the API minor, of a file that somebody made major
+	unit:   Unsaid, // minor in the API, major in hand-made files
 	digits: stripeDigits,
 	never:  "code",
 	columns: []column{

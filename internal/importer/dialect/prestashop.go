@@ -77,7 +77,7 @@ func finishPrestaShop(r *row) (refused string) {
 	return "gives no discount"
 }
 
-// ofMoney notices what an amount is there and would not be here: in another currency than the others, or without tax.
+// ofMoney records a loss if an amount excludes tax or differs in currency from other rows.
 func (r *row) ofMoney(amount string) {
 	if neutral(r.theirs(amount)) {
 		return
@@ -94,7 +94,7 @@ func (r *row) ofMoney(amount string) {
 	}
 }
 
-// leaves sets how many uses are left. A code without one was used up by the first.
+// leaves represents zero remaining uses as a used single-use code.
 func leaves(r *row, left string) (refused string) {
 	left, bad := whole(left)
 	if bad != "" {
@@ -103,7 +103,7 @@ func leaves(r *row, left string) (refused string) {
 	r.out[uses] = left
 	if left == "0" {
 		r.out[uses], r.out[used] = "1", "1"
-		r.out[perCustomer] = "" // nobody can use it again, so nobody needs to know who did
+		r.out[perCustomer] = "" // irrelevant once exhausted
 	}
 	return ""
 }

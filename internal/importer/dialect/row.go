@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
-// target is a column of ours.
+// target is an output column.
 type target uint8
 
 const (
@@ -17,7 +17,7 @@ const (
 	code
 	kind
 	active
-	status // what it says is left to the reader of all files
+	status // interpreted by the generic reader
 	uses
 	used
 	usedBy
@@ -56,7 +56,7 @@ var targetNames = [targetsEnd]string{
 	unitType: "Discount Unit Type",
 }
 
-// Values of the columns of ours.
+// Output values.
 const (
 	discount    = "DISCOUNT_VOUCHER"
 	giftCard    = "GIFT_VOUCHER"
@@ -70,12 +70,11 @@ const (
 	works       = "true"
 )
 
-// row is the row that is being translated.
+// row is the row being translated.
 type row struct {
-	o     *Origin
-	cells []string
-	out   [targetsEnd]string
-	// losses are the columns whose content cannot be carried over.
+	o      *Origin
+	cells  []string
+	out    [targetsEnd]string
 	losses []loss
 }
 
@@ -84,8 +83,7 @@ type loss struct {
 	reason string
 }
 
-// theirs returns the cell of a column of theirs by the name that stands first in the table, with the signs
-// of programs; "" also where the file has no such column.
+// theirs returns a normalized source cell by its primary name, or "" if absent.
 func (r *row) theirs(name string) string {
 	i, ok := r.o.at[fold(name)]
 	if !ok || i >= len(r.cells) {
@@ -94,10 +92,9 @@ func (r *row) theirs(name string) string {
 	return strings.TrimSpace(spelling.ASCII(r.cells[i]))
 }
 
-// has reports that the file has the column.
 func (r *row) has(name string) bool { _, ok := r.o.at[fold(name)]; return ok }
 
-// differs reports that a column says something else than it did in the first row.
+// differs reports whether a column differs from its first non-empty value.
 func (r *row) differs(name string) bool {
 	cell := r.theirs(name)
 	if r.o.seen == "" {
@@ -106,7 +103,6 @@ func (r *row) differs(name string) bool {
 	return cell != r.o.seen
 }
 
-// lose notes that what a column says cannot be carried over.
 func (r *row) lose(name, reason string) {
 	if i, ok := r.o.at[fold(name)]; ok {
 		r.loseAt(i, reason)
@@ -119,7 +115,7 @@ func (r *row) loseAt(i int, reason string) {
 	}
 }
 
-// mendedBy are the columns of ours in which a correction says what a column of theirs does not.
+// mendedBy maps source columns to the corrections that replace them.
 var mendedBy = map[string]string{
 	"discountclass": ofProducts + " free_item", "productskus": ofProducts, "appliesto": ofProducts, "actionsserialized": ofProducts,
 	"targetrules": ofProducts, "reductionproduct": ofProducts, "productrestriction": ofProducts, "productids": ofProducts, "productcategories": ofProducts,
@@ -135,7 +131,8 @@ const (
 	ofCustomers = "holder holder_email holder_phone holder_source_id only_emails segments"
 )
 
-// Corrected says who knows whether the row with a code has a correction in one of some columns of ours. It loses nothing that these say.
+// Corrected sets the callback that reports whether a code has a correction in any of columns, which
+// cancels the matching loss.
 func (o *Origin) Corrected(has func(code, columns string) bool) { o.corrected = has }
 
 func (r *row) mend() {
@@ -144,7 +141,8 @@ func (r *row) mend() {
 	})
 }
 
-// Losing lists all that the row which was read last loses, whether that is accepted or not. Of a row that is refused it is what was found until then.
+// Losing returns the last row's losses, including accepted ones. It may be incomplete for a
+// rejected row.
 func (o *Origin) Losing() (all []Loss) {
 	for _, one := range o.row.losses {
 		all = append(all, o.row.named(one))
@@ -160,7 +158,7 @@ func (r *row) inWords(one loss) string {
 	return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[one.column]), r.code(), withoutMarks(one.reason))
 }
 
-// skipped is why the row is left out; "" if it loses nothing of the columns that say so.
+// skipped returns why Skip excludes the row, or "".
 func (r *row) skipped() string {
 	for _, one := range r.losses {
 		if r.o.skipped[one.column] {
@@ -170,7 +168,7 @@ func (r *row) skipped() string {
 	return ""
 }
 
-// count adds what a row loses that is not refused.
+// count tallies the row's unaccepted losses.
 func (r *row) count() {
 	for _, one := range r.losses {
 		if r.o.dropped[one.column] {
@@ -191,7 +189,7 @@ func (r *row) code() string {
 	return ""
 }
 
-// readAll reads all cells, and what they say together. It returns why the row is refused.
+// readAll translates the row and returns any rejection reason.
 func (r *row) readAll() (refused string) {
 	for i, c := range r.o.columns {
 		if c == nil || i >= len(r.cells) {
@@ -207,10 +205,9 @@ func (r *row) readAll() (refused string) {
 	return r.o.sys.finish(r)
 }
 
-// read puts a cell where its column says. It returns why the row is refused.
 func (r *row) read(c *column, i int, cell string) (refused string) {
 	if c.how == limit && c.to == uses && r.out[c.to] == "" {
-		r.out[c.to] = unlimited // which a cell may change
+		r.out[c.to] = unlimited // default
 	}
 	if none(cell) {
 		return ""
@@ -238,7 +235,7 @@ func (r *row) read(c *column, i int, cell string) (refused string) {
 	case count:
 		out, bad = whole(cell)
 	case limit:
-		if before, after, both := strings.Cut(cell, "/"); both && c.to == uses { // 17 / 100, as screens show it
+		if before, after, both := strings.Cut(cell, "/"); both && c.to == uses { // "17 / 100", copied from a UI
 			if r.out[used], bad = whole(strings.TrimSpace(before)); bad == "" && strings.TrimSpace(after) == "∞" {
 				return ""
 			}
@@ -276,8 +273,8 @@ func (r *row) read(c *column, i int, cell string) (refused string) {
 	return ""
 }
 
-// amount reads money. Its currency stays beside it, for the reader to compare with the card's. Where
-// the unit is for the reader to find out, the amount stays as it is written.
+// amount normalizes an amount, keeping its currency for validation. Amounts of unknown unit keep
+// their formatting.
 func (r *row) amount(cell string) (amount, bad string) {
 	amount, bad = decimal(cell)
 	switch {
@@ -297,7 +294,6 @@ func (r *row) amount(cell string) (amount, bad string) {
 	return strings.TrimPrefix(amount, "-") + unit, ""
 }
 
-// takes makes the row a discount of an amount or of per cent.
 func (r *row) takes(kindOfDiscount, off string) (refused string) {
 	number, bad := decimal(off)
 	if kindOfDiscount == amountOff && bad == "" && number != "0" {
@@ -314,13 +310,13 @@ func (r *row) takes(kindOfDiscount, off string) (refused string) {
 	return ""
 }
 
-// shipsFree makes the row a code for free shipping: one unit of the product that every project knows as shipping.
+// shipsFree grants one unit of the built-in shipping product.
 func (r *row) shipsFree() (refused string) {
 	r.out[kind], r.out[discountType], r.out[value], r.out[unitType], r.out[effect] = discount, "UNIT", "1", "prod_5h1pp1ng", "ADD_MISSING_ITEMS"
 	return ""
 }
 
-// buysAndGets is for "buy X, get Y", of which no file has the products. A correction can say what the code gives.
+// buysAndGets requires a correction, because no export lists the products.
 func (r *row) buysAndGets() (refused string) {
 	if r.o.corrected == nil || !r.o.corrected(r.code(), "free_item one_free_of one_free_in_every discount") {
 		return "is a buy X get Y discount, but the file does not list its items: correct the row to a free item, or to one free of several"
@@ -329,7 +325,6 @@ func (r *row) buysAndGets() (refused string) {
 	return ""
 }
 
-// short is a cell in a message.
 func short(cell string) string {
 	const most = 40
 	if len(cell) > most {

@@ -22,7 +22,7 @@ var odooCards = system{
 
 func finishOdoo(r *row) (refused string) {
 	program := strings.ToLower(r.theirs("program_id/program_type"))
-	if program == "" { // those that Odoo came with have a name that says it
+	if program == "" { // built-in program IDs include the type
 		program, _ = strings.CutPrefix(strings.ToLower(r.theirs("program_id/id")), "loyalty.")
 		program = strings.ReplaceAll(program, " ", "_") // Gift Cards, in a file that is not "import-compatible"
 	}
@@ -38,7 +38,7 @@ func finishOdoo(r *row) (refused string) {
 		r.out[kind], r.out[giftBalance] = giftCard, has
 	case strings.HasPrefix(program, "loyalty"):
 		r.out[kind], r.out[loyaltyBalance] = loyaltyCard, has
-	default: // what it takes off is in the program
+	default: // the program defines the discount
 		r.out[kind] = discount
 	}
 	return ""
@@ -118,8 +118,7 @@ var bigcommerceCoupons = system{
 	},
 }
 
-// everyProduct reports the category 0, with which a coupon is for all products:
-// {"entity":"categories","ids":[0]}. Programs write the object in several ways.
+// everyProduct recognizes {"entity":"categories","ids":[0]} in any serialization.
 func everyProduct(appliesTo string) bool {
 	says := fold(appliesTo)
 	return says == "entitycategoriesids0" || says == "ids0entitycategories"

@@ -5,73 +5,72 @@ import (
 	"strings"
 )
 
-// system is one format of files.
+// system defines an export format.
 type system struct {
-	name   string // of --from
-	family string // several formats of one maker, as --from may say it too
+	name   string // --from value
+	family string // vendor; also accepted by --from
 	title  string
-	about  string // where the file comes from
+	about  string // export instructions
 	unit   Unit
-	// digits are how many decimals a currency has in their smallest unit, where ISO 4217 has others.
+	// digits overrides ISO 4217 exponents.
 	digits  map[string]int
 	columns []column
-	// only: the file has no other columns, unless it has all of these. Without it a list of somebody's own with
-	// the same few names would be taken for one of this system.
+	// only allows extra columns only if all known ones are present, to avoid matching generic
+	// files.
 	only  bool
-	proof int // how many marks its columns need; 0 for two
-	// never: with one of these columns, parted by blanks, the file is somebody else's.
+	proof int // detection threshold; at least 2
+	// never lists space-separated columns that rule out this format.
 	never   string
-	guarded bool     // text that a spreadsheet would compute has an apostrophe before it
-	sets    []target // what finish writes, also where the file lacks the column for it
-	// needs are columns without which nobody knows what a code is worth, or what is left of it. Of those with a | between
-	// them one is enough.
+	guarded bool     // formula-like text is escaped with an apostrophe
+	sets    []target // columns that finish may always write
+	// needs lists the columns needed to determine value or balance. "|" separates alternatives.
 	needs   []string
 	finish  func(*row) string
-	bare    bool     // the file does not say what its codes give
-	refused string   // why the files cannot be imported, unless somebody added a column of codes
-	notes   []string // for whoever imports one
+	bare    bool   // the file has no values
+	refused string // applies unless a code column was added
+	notes   []string
 }
 
-// column is one column of theirs.
+// column defines a source column.
 type column struct {
-	name string // as the file has it; others by which it goes stand after a |
-	mark int    // how well it proves the format: two are enough
+	name string // header and aliases, separated by "|"
+	mark int    // contribution to the detection score
 	to   target
 	how  how
-	says string // what it becomes; of a lost one why it is lost
+	says string // meaning, or reason for loss
 }
 
-// how a cell is read.
+// how selects how a cell is parsed.
 type how uint8
 
 const (
-	left     how = iota // not read, or by the system's finish
-	text                // as it is
-	id                  // the same; 31.0 is 31
-	word                // the same, with the signs of programs
-	money               // an amount without its sign and currency
-	limit               // a number; 0 and nothing are no limit
-	count               // a number
-	moment              // an instant, or a whole day
-	morning             // the same, but a day means its beginning: the file has times, and a spreadsheet does not show midnight
-	state               // yes or no
-	same                // as in any file: it passes through under its own name
-	kept                // as metadata
-	somebody            // a person, whom whoever sees a code would read: left out
-	lost                // cannot be carried over, unless it says nothing
-	loses               // the same, where finish says so
-	atLeast             // a condition on the order; 0 and nothing are none
-	onlyYes             // yes; no is nothing
-	either              // the discount, where the column for per cent says nothing
+	left  how = iota // ignored, or read by finish
+	text             // verbatim
+	id               // text, but 31.0 becomes 31
+	word             // text normalized to ASCII
+	money            // non-negative amount
+	limit            // 0 or empty is unlimited
+	count
+	moment  // instant or whole day
+	morning // a date means midnight, which spreadsheets hide
+	state   // boolean
+	same    // passed to the generic reader
+	kept
+	somebody // dropped, since any viewer of the code would see it
+	lost     // a loss unless neutral
+	loses    // a loss if finish reports one
+	atLeast  // order amount condition; 0 or empty is none
+	onlyYes  // boolean, omitted if false
+	either   // the discount if there is no percentage
 )
 
-// key names the column for row.theirs.
+// key returns the folded primary name.
 func (c *column) key() string {
 	name, _, _ := strings.Cut(c.name, "|")
 	return fold(name)
 }
 
-// column finds the column that goes by a folded name, and which of its names that is.
+// column finds a column by folded name and returns the alias index.
 func (s *system) column(name string) (c *column, nth int) {
 	for i := range s.columns {
 		for n, one := range strings.Split(s.columns[i].name, "|") {
@@ -86,7 +85,7 @@ func (s *system) column(name string) (c *column, nth int) {
 	return nil, 0
 }
 
-// marks says how well a header proves the format; 0 for no.
+// marks returns the header's detection score, or 0 for no match.
 func (s *system) marks(header []string) (n int) {
 	found, others := map[*column]bool{}, false
 	for _, name := range header {
@@ -107,13 +106,11 @@ func (s *system) marks(header []string) (n int) {
 	return n
 }
 
-// says returns what the table says of a column.
 func (s *system) says(name string) string {
 	c, _ := s.column(fold(name))
 	return c.says
 }
 
-// code is what the column of codes is called.
 func (s *system) code() string {
 	for i := range s.columns {
 		if s.columns[i].to == code {
@@ -124,7 +121,7 @@ func (s *system) code() string {
 	return ""
 }
 
-// plain takes the apostrophe away that stands before text which a spreadsheet would compute.
+// plain strips a formula-escaping apostrophe.
 func (s *system) plain(cell string) string {
 	if s.guarded && len(cell) > 1 && cell[0] == '\'' && strings.ContainsRune("=+-@", rune(cell[1])) {
 		return cell[1:]

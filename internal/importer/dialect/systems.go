@@ -1,7 +1,6 @@
 package dialect
 
-// systems are the formats that are known, in the order of docs/reference/import-formats.md. Of two that a header
-// proves equally the first one counts.
+// systems lists the formats in documentation order. The first wins a detection tie.
 var systems = []system{
 	voucherify, shopifyDiscounts, shopifyCards,
 	woocommerceCoupons, woocommerceCards, yithCards, pwCards,

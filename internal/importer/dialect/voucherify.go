@@ -5,7 +5,6 @@ import (
 	"strings"
 )
 
-// voucherify has the fields of its export as columns, most of which are ours, too.
 var voucherify = system{
 	name:  "voucherify",
 	title: "Voucherify",

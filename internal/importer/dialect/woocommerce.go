@@ -6,7 +6,6 @@ import (
 	"strings"
 )
 
-// woocommerceCoupons are the fields of a coupon, which all plugins write as columns.
 var woocommerceCoupons = system{
 	name:   "woocommerce",
 	family: "woocommerce",
@@ -102,7 +101,7 @@ func finishWooCommerce(r *row) (refused string) {
 	}
 }
 
-// couponType is the kind of a coupon. The list in the admin calls it by other words.
+// couponType also accepts the admin UI's labels.
 func couponType(r *row) string {
 	said := r.theirs("discount_type")
 	switch fold(said) {
@@ -118,13 +117,13 @@ func couponType(r *row) string {
 	return said
 }
 
-// couponProducts carries over for which products a coupon is. A discount of the cart as a whole asks
-// for them in the cart, the others take something off them alone.
+// couponProducts imports product restrictions as order conditions for cart discounts, and as
+// targets otherwise.
 func (r *row) couponProducts(cart bool) {
 	for _, by := range []struct {
 		ids, skus string
-		whole     target // of a discount of the cart
-		items     target // of one of items
+		whole     target // for cart discounts
+		items     target // for item discounts
 	}{{"product_ids", "product_SKUs", withProducts, applicableTo}, {"exclude_product_ids", "exclude_product_SKUs", withoutProducts, nothing}} {
 		to, column := by.items, by.ids
 		if cart {
@@ -140,7 +139,7 @@ func (r *row) couponProducts(cart bool) {
 		default:
 			r.out[to] = strings.Join(strings.FieldsFunc(list, func(c rune) bool { return strings.ContainsRune("|,; []'\"", c) }), "|")
 			if to == applicableTo {
-				r.out[effect] = ofItems // which another kind of discount changes
+				r.out[effect] = ofItems // may be overridden by the discount type
 			}
 		}
 	}
@@ -148,11 +147,10 @@ func (r *row) couponProducts(cart bool) {
 
 func yes(cell string) bool { flag, _ := yesNo(cell); return flag == works }
 
-// email finds addresses, also in lists that PHP has written.
+// email also matches inside PHP-serialized lists.
 var email = regexp.MustCompile(`[^\s,;|"'<>:(){}]+@[^\s,;|"'<>:(){}]+`)
 
-// usersOf turns a list of customers, each as often as he used the code, into the column of ours.
-// Customers are numbers or addresses.
+// usersOf converts a list of IDs or emails, one per use, to a Redeemed By cell.
 func usersOf(list string) string {
 	type user struct {
 		SourceID string `json:"source_id,omitempty"`
@@ -174,6 +172,6 @@ func usersOf(list string) string {
 	if users == nil {
 		return ""
 	}
-	text, _ := json.Marshal(users) // strings and numbers always go
+	text, _ := json.Marshal(users) // cannot fail
 	return string(text)
 }

@@ -82,7 +82,6 @@ var pwCards = system{
 	finish: onlyCards,
 }
 
-// onlyCards is for files that have nothing but gift cards.
 func onlyCards(r *row) (refused string) {
 	r.out[kind] = giftCard
 	return ""

@@ -10,39 +10,39 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Column is a column of a CSV file: the member of the request that it fills, and how.
+// Column gives the request field and type of a CSV column.
 type Column struct {
 	Member string
 	As     Kind
 }
 
-// Kind is how a cell is read.
+// Kind selects how a cell is parsed.
 type Kind uint8
 
 const (
 	Text     Kind = iota
 	Money         // in major units: 12.50
 	Day           // a date without a time
-	List          // texts with commas between them, or JSON
-	Object        // JSON, also with ' in place of "
-	Metadata      // JSON, beside the columns that are metadata
-	Nothing       // nothing of it is kept
-	Home          // the currency of prices that have none of their own: it has to be the project's
-	Known         // what the shop knows a customer by, or her id here: MemberOf tells
+	List          // comma-separated strings, or JSON
+	Object        // JSON; single quotes are accepted
+	Metadata      // JSON, merged with metadata columns
+	Nothing       // discarded
+	Home          // a currency that must be the project's
+	Known         // source ID or Scrip ID; see MemberOf
 )
 
-// Table is what a kind of list has for columns.
+// Table defines the columns of one file type.
 type Table struct {
-	// Own are those of Scrip, by their wire.ColumnName.
+	// Own holds Scrip's columns, keyed by wire.ColumnName.
 	Own map[string]Column
-	// Asked are the members for which a column is asked, where none has their name.
+	// Asked lists the fields that raise a question if undetected.
 	Asked   []string
 	others  []vocabulary.Column
 	prices  bool
-	persons bool // a list of them often has their passwords, and their numbers as ID
+	persons bool // may contain passwords, and the shop's IDs under "ID"
 }
 
-// What is read from lists of rows.
+// Tables by file type.
 var (
 	Customers = Table{Own: customerColumns, Asked: []string{"source_id", "email", "phone", "name"}, others: vocabulary.Customers, persons: true}
 	Products  = Table{Own: productColumns, Asked: []string{"source_id", "price", "name"}, others: vocabulary.Products, prices: true}
@@ -50,7 +50,7 @@ var (
 	Orders    = Table{others: orderNames()}
 )
 
-// MemberOf is what a cell fills.
+// MemberOf returns the request field for cell.
 func (c *Column) MemberOf(cell string) string {
 	if c.As == Known && strings.HasPrefix(cell, coupon.PrefixCustomer) {
 		return "id"
@@ -58,7 +58,7 @@ func (c *Column) MemberOf(cell string) string {
 	return c.Member
 }
 
-// Of says what each column of a header means.
+// Of resolves each column of header.
 func (t *Table) Of(header []string) []Column {
 	all, names := make([]Column, len(header)), make([]string, len(header))
 	for i, cell := range header {
@@ -70,7 +70,8 @@ func (t *Table) Of(header []string) []Column {
 	has := func(member string) bool {
 		return slices.ContainsFunc(all, func(c Column) bool { return c.Member == member })
 	}
-	if born := slices.Index(names, "birthday"); t.persons && born >= 0 && has("birthdate") { // an export has it as a program had sent it
+	// exported verbatim, so possibly not a date
+	if born := slices.Index(names, "birthday"); t.persons && born >= 0 && has("birthdate") {
 		all[born].As = Text
 	}
 	if id := slices.Index(names, "id"); id >= 0 && t.prices && t.others != nil && !has("source_id") && isWooCommerce(names) {
@@ -85,7 +86,7 @@ func (t *Table) Of(header []string) []Column {
 			}
 		}
 	}
-	if t.persons && !has("source_id") { // then a column ID is the shop's
+	if t.persons && !has("source_id") { // treat "ID" as the shop's ID
 		for i := range all {
 			if all[i].Member == "id" {
 				all[i] = Column{Member: "source_id", As: Known}
@@ -95,12 +96,12 @@ func (t *Table) Of(header []string) []Column {
 	return all
 }
 
-// isWooCommerce reports its list of products. Its coupons name them by their numbers, and not by their SKUs.
+// isWooCommerce recognizes a WooCommerce product export, whose coupons reference IDs rather than
+// SKUs.
 func isWooCommerce(names []string) bool {
 	return slices.Contains(names, "regularprice") && slices.Contains(names, "published") && slices.Contains(names, "type")
 }
 
-// called is the column of a member.
 func (t *Table) called(member string) Column {
 	for _, own := range t.Own { // order: a member has one column
 		if own.Member == member {
@@ -110,8 +111,7 @@ func (t *Table) called(member string) Column {
 	return Column{Member: member}
 }
 
-// Cell is what stands in a cell, without the apostrophe that exports write before what a spreadsheet would change, such as
-// +49 151.
+// Cell strips the apostrophe that protects values such as +49 151 from spreadsheets.
 func Cell(cell string) string {
 	if cell = wire.FromSheet(cell); len(cell) > 1 && cell[0] == '\'' && strings.Trim(cell[1:], "0123456789") == "" {
 		return cell[1:]
@@ -119,7 +119,7 @@ func Cell(cell string) string {
 	return cell
 }
 
-// Plain is a cell of a member without what programs put before it: the apostrophe before a postal code, mailto: before an address.
+// Plain strips a postal code's apostrophe or an email's "mailto:" prefix.
 func Plain(member, cell string) string {
 	const link = "mailto:"
 	switch {
@@ -131,7 +131,7 @@ func Plain(member, cell string) string {
 	return cell
 }
 
-// WholeName puts a name together of its parts, which lists may have in columns of their own.
+// WholeName merges first and last name into "name".
 func WholeName(object map[string]any) {
 	first, _ := object[firstName].(string)
 	last, _ := object[lastName].(string)
@@ -142,8 +142,8 @@ func WholeName(object map[string]any) {
 	delete(object, lastName)
 }
 
-// NoName says why a cell cannot be what a customer or a product is known by; "" where it can, and for other members. Many
-// would share what a spreadsheet has shortened.
+// NoName returns why an identifier cell is unusable, or "". Values truncated by a spreadsheet would
+// collide.
 func NoName(member, cell string) string {
 	if member != "source_id" && member != "product_id" && member != "phone" {
 		return ""
@@ -157,7 +157,7 @@ func NoName(member, cell string) string {
 	return ""
 }
 
-// The columns by their wire.ColumnName.
+// Keyed by wire.ColumnName.
 var (
 	customerColumns = map[string]Column{
 		"id": {Member: "id"}, "sourceid": {Member: "source_id"}, "name": {Member: "name"}, "description": {Member: "description"},

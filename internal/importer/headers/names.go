@@ -9,13 +9,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// The parts of a name are put together where it is not there as a whole.
+// Name parts, joined if there is no full name column.
 const (
 	firstName = "name.first"
 	lastName  = "name.last"
 )
 
-// otherNames are what shop systems and spreadsheets call the columns of a table.
 func (t *Table) otherNames() []vocabulary.Column {
 	if !t.prices {
 		return t.others
@@ -24,7 +23,7 @@ func (t *Table) otherNames() []vocabulary.Column {
 		vocabulary.Column{Name: "currency", Names: vocabulary.NamesOf(vocabulary.Codes, "currency")})
 }
 
-// orderNames are the names that orders alone have, and behind them those that count where a list has none of these.
+// orderNames returns order-specific aliases, then generic fallbacks.
 func orderNames() []vocabulary.Column {
 	of := vocabulary.NamesOf
 	return slices.Concat(vocabulary.Orders, []vocabulary.Column{
@@ -46,7 +45,8 @@ func orderNames() []vocabulary.Column {
 	})
 }
 
-// namesSecret reports a column of passwords and their like. Nobody needs them here, and whoever may read customers would read them.
+// namesSecret recognizes credential columns, which would be exposed to anyone who can read
+// customers.
 func namesSecret(header string) bool {
 	name := spelling.Fold(header)
 	for part := range strings.FieldsSeq(vocabulary.PasswordParts) {

@@ -12,33 +12,31 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// question is one that may be put.
 type question struct {
 	id      string
 	kind    string
-	of      *column // nil for one about several
-	field   string  // what wire.QuestionColumn looks for
+	of      *column // nil if it covers several columns
+	field   string  // the field sought by wire.QuestionColumn
 	weight  weight
-	crowded bool // it would have a question of its own, were there fewer; of the common one, that it names such a column
+	crowded bool // demoted by ownMax, or a combined question with such a column
 	choices []*choice
-	values  []*value // that its answers tell apart
+	values  []*value // distinguished by the choices
 	doubt   *wire.Doubt
 
 	chosen     []*choice
 	remembered bool
-	fresh      []*value // that the answer of an earlier list does not cover
+	fresh      []*value // not covered by the saved answer
 }
 
-// choice is an answer that can be given.
 type choice struct {
 	wire.ImportChoice
 	of     *column
-	works  *value // the rows that it lets work
-	hidden bool   // of the common question: the column is settled
-	more   bool   // the rule has not guessed it
+	works  *value // rows that it enables
+	hidden bool   // already settled; combined question only
+	more   bool   // not suggested by the heuristics
 }
 
-// choicesMax is the number of letters.
+// choicesMax allows one letter per choice.
 const choicesMax = 26
 
 func (q *question) add(means string) *choice {
@@ -53,14 +51,14 @@ func (q *question) offers(means string) bool {
 	return slices.ContainsFunc(q.choices, func(one *choice) bool { return one.Means == means && !one.more })
 }
 
-// checksum is what the id is made of (Q2).
+// checksum determines the question ID (Q2).
 func (q *question) checksum() uint32 {
 	text := q.kind
 	if q.of != nil {
 		text += "\x00" + nameOf(q.of.header)
 	}
 	for _, one := range q.choices {
-		if one.more { // which follow from the others
+		if one.more { // derived from the earlier choices
 			break
 		}
 		text += fmt.Sprintf("\x00%s\x00%s", one.Means, nameOf(one.Column))
@@ -71,10 +69,9 @@ func (q *question) checksum() uint32 {
 	return crc32.ChecksumIEEE([]byte(text))
 }
 
-// nameOf is what a column is remembered by.
+// nameOf normalizes a header for saved answers.
 func nameOf(header string) string { return cmp.Or(spelling.Fold(header), header) }
 
-// whichColumn asks which of some columns is a field.
 func whichColumn(field string, among []*column, orNone bool) *question {
 	q := &question{kind: wire.QuestionColumn, field: field}
 	for _, c := range among[:min(len(among), choicesMax-1)] {
@@ -87,7 +84,7 @@ func whichColumn(field string, among []*column, orNone bool) *question {
 	return q
 }
 
-// whichWorth asks which column says what a code is worth, and in what.
+// whichWorth asks for the value column and its unit.
 func whichWorth(among []*column, cards bool) *question {
 	q := &question{kind: wire.QuestionWorth, field: "value"}
 	for _, c := range among[:min(len(among), choicesMax/4)] {
@@ -109,7 +106,7 @@ func whichWorth(among []*column, cards bool) *question {
 	return q
 }
 
-// whichLimit asks what an empty cell is in the column of the limit of uses.
+// whichLimit asks what an empty usage limit means.
 func whichLimit(c *column) *question {
 	q := &question{kind: wire.QuestionLimit, of: c, field: c.field}
 	q.add(wire.MeansOnce).Column = c.header
@@ -117,7 +114,7 @@ func whichLimit(c *column) *question {
 	return q
 }
 
-// about is the question about a column, by its form, whether or not it is put. before is what was answered with an earlier list.
+// about builds a column's candidate question from its values. before is the saved answer, if any.
 func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *question {
 	q := &question{of: c}
 	named := c.says(vocabulary.Secret)
@@ -152,7 +149,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		q.add(wire.MeansNote)
 		q.add("redeemed_quantity").Samples = []string{c.values[slices.IndexFunc(c.values, isUsedOf)].text}
 	case c.says(vocabulary.Limit) && c.all(isDigits) && !c.says(vocabulary.State) && !c.isMark() && c.isYesAndNo() && l.sense.Mixed:
-		l.aboutNumbers(q, kind) // a till has 1 and 0 under a limit for each customer
+		l.aboutNumbers(q, kind) // POS exports use 1 and 0 as per-customer limits
 	case c.isMark() || c.isYesAndNo() || c.few() && before != nil && before.Kind == wire.QuestionState:
 		l.aboutState(q, kind)
 	case c.hasLimitsInWords():
@@ -185,7 +182,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 	return q
 }
 
-// addByName offers what the name or the cells of a column suggest besides, and then all that it can be.
+// addByName adds choices suggested by the header or cells, then the generic ones.
 func (l *Codes) addByName(q *question) {
 	c := q.of
 	if l.sense.Mixed && c.says(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.sense.NamesPeople(c.at) {
@@ -200,8 +197,8 @@ func (l *Codes) addByName(q *question) {
 	q.addMore()
 }
 
-// These are all that a column can be given, whatever the rule takes it for. There are more than letters: the usual ones come first, then
-// those that its cells look like.
+// Generic choices. They exceed choicesMax, so common ones come first, then those that match the
+// cells.
 var (
 	usualMeanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
 		"once_per_customer", "start_date", "expiration_date", "voucher_type", "holder_source_id"}
@@ -234,7 +231,7 @@ func (l *Codes) aboutState(q *question, kind gives) {
 		} else if !c.says(vocabulary.State) {
 			l.addFields(q, "single_use", "once_per_customer", "first_order")
 		}
-	case c.any(isYesOrNoInWords) && c.any(isDigits): // yes of a code for one use, and 84 of another
+	case c.any(isYesOrNoInWords) && c.any(isDigits): // mixed flags and counts, such as yes and 84
 		l.addFields(q, "redeemed_quantity")
 	default:
 		l.addFields(q, "applicable_to", "collections")
@@ -266,7 +263,7 @@ func (l *Codes) aboutPeople(q *question) {
 }
 
 func (l *Codes) aboutNumbers(q *question, kind gives) {
-	const numberedStatesMax = 4 // as 0, 1 and 2 of a database
+	const numberedStatesMax = 4 // database enums such as 0, 1, 2
 	c := q.of
 	q.kind = wire.QuestionNumber
 	q.add(wire.MeansNote)
@@ -312,9 +309,9 @@ func (c *column) withEmpty() []*value {
 	return append(slices.Clone(c.values), &c.empty)
 }
 
-// addValues lets codes work under some values. Their order is not that of the list (Q2).
+// addValues adds a choice per value, sorted to be independent of row order (Q2).
 func (q *question) addValues(values []*value) {
-	slices.SortFunc(values, func(a, b *value) int { return strings.Compare(b.key, a.key) }) // yes, no, nothing
+	slices.SortFunc(values, func(a, b *value) int { return strings.Compare(b.key, a.key) }) // yes, no, empty
 	q.values = values[:min(len(values), statesMax+1)]
 	if len(values) > 1 {
 		for _, v := range q.values {
@@ -334,7 +331,7 @@ func (q *question) addFilled() {
 	}
 }
 
-// addFields offers what no other column is.
+// addFields offers the fields that no column has yet.
 func (l *Codes) addFields(q *question, fields ...string) {
 	for _, field := range fields {
 		if !slices.Contains(l.sense.Fields, field) && !q.offers(field) {

@@ -10,10 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// doubtKinds are the questions that a reading brings up. Their ids follow from the header.
+// doubtKinds are the questions raised by parsing. Their IDs derive from the header.
 var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives, wire.QuestionZero, wire.QuestionLimited, wire.QuestionMinus}
 
-// doubtLetters are the same whichever cell is asked about (Q2).
+// doubtLetters keeps choice letters independent of the cells (Q2).
 var doubtLetters = map[string]string{
 	wire.AmountsMajor: "a", wire.AmountsMinor: "b", wire.DatesDMY: "a", wire.DatesMDY: "b", wire.DatesYMD: "c",
 	wire.MeansFull: "a", wire.MeansSpent: "b", wire.MeansSkip: "c", wire.MeansAmount: "d",
@@ -21,8 +21,8 @@ var doubtLetters = map[string]string{
 	wire.MeansCard: "a", wire.MeansDiscount: "b", wire.MeansPercent: "c", wire.MeansUsedUp: "a", wire.MeansOwed: "a",
 }
 
-// Doubts puts what a reading has left open about all money, all days or some rows. It reports that answers have changed how, by which
-// the list is to be read again. These answers hold for the same header alone: 50 of one till may be the 5000 of another.
+// Doubts raises questions for parsing ambiguities and reports whether answers changed how, which
+// requires another pass. Answers are saved per header, since one system's 50 may be another's 5000.
 func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool) {
 	for _, d := range doubts {
 		if d.Kind == wire.QuestionKind {
@@ -30,7 +30,7 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 			continue
 		}
 		if d.Rows > 0 && again {
-			break // the rows may be others by that answer
+			break // that answer may change the affected rows
 		}
 		mapped := t.Setting(d.Kind)
 		if mapped != "" && d.Kind != wire.QuestionTwice { // only duplicates depend on the rows
@@ -63,7 +63,7 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 	return again
 }
 
-// waitsFor reports that a question about some rows is not put yet, since an open one about a column may settle it.
+// waitsFor reports whether to defer a row question that an open column question may settle.
 func (t *Talk) waitsFor(kind string) bool {
 	return t.said[t.doubts[kind]] == "" && slices.ContainsFunc(t.put, func(q *question) bool {
 		switch {
@@ -84,7 +84,6 @@ func (t *Talk) waitsFor(kind string) bool {
 	})
 }
 
-// gapText is the question about some rows.
 func gapText(d *wire.Doubt) string {
 	switch {
 	case d.Kind == wire.QuestionKind:
@@ -107,7 +106,6 @@ func gapText(d *wire.Doubt) string {
 	return fmt.Sprintf("The file gives no limit for %s. How often can these codes be used?", counted(d.Rows, "discount"))
 }
 
-// gapMeans say what follows from its answers.
 var gapMeans = map[string]string{
 	wire.MeansFull:      "the initial balance minus the amount spent",
 	wire.MeansSpent:     "nothing",
@@ -125,7 +123,7 @@ var gapMeans = map[string]string{
 	wire.MeansLast:      "the last, for files that add a row per visit",
 }
 
-// Remark returns what the remarks of a row say; "" for nothing.
+// Remark returns a row's free-text remarks, if any.
 func (t *Talk) Remark(cells []string) string {
 	const bytesMax = 200
 	var said []string
@@ -137,17 +135,17 @@ func (t *Talk) Remark(cells []string) string {
 	return strings.Clone(cut(strings.Join(said, "; "), bytesMax))
 }
 
-// isRead reports a column that an answer has made one of the docs.
+// isRead reports whether an answer maps c to a field.
 func (t *Talk) isRead(c *column) bool {
 	return slices.ContainsFunc(t.meanings, func(m wire.ColumnMeaning) bool { return m.Column == c.header && fields[m.Means] != "" })
 }
 
-// Remembered reports that the answer to the question of a kind is that of an earlier list.
+// Remembered reports whether a saved answer settled this kind of question.
 func (t *Talk) Remembered(kind string) bool {
 	return t.entry(target{setting: kind}).saved || slices.ContainsFunc(t.put, func(q *question) bool { return q.doubt != nil && q.kind == kind && q.remembered })
 }
 
-// hasRemarks reports a column of text that may say something of single codes. Greetings and people do not.
+// hasRemarks reports whether c may contain remarks about codes, as opposed to greetings or names.
 func (l *Codes) hasRemarks(c *column) bool {
 	if c.field != "" || c.says(vocabulary.Secret) || l.sense.NamesPeople(c.at) || slices.Contains(vocabulary.Words(c.header), "gift") {
 		return false

@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// kindMeans say what the codes are that a list calls by a word of its own.
 var kindMeans = map[string]string{
 	wire.MeansCard:       "gift cards: any unused amount stays on the card",
 	wire.MeansDiscount:   "discounts: a percentage or an amount, depending on the cell",
@@ -20,8 +19,8 @@ var kindMeans = map[string]string{
 	wire.MeansSkip:       "skip these codes",
 }
 
-// putKind asks what the codes are that have one word. The answer holds for each list with that column and that word (Q3).
-// It reports that how has changed.
+// putKind asks what an unknown type value means and reports whether how changed. The answer is
+// saved per column and value (Q3).
 func (t *Talk) putKind(d *wire.Doubt, how *wire.ImportReading) (again bool) {
 	word := wire.CellValue(d.Cell)
 	if t.entry(valueTarget(d.Column, word)).means != "" || slices.ContainsFunc(t.put, func(q *question) bool {

@@ -10,14 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Objects is the survey of a list of customers, products or SKUs.
+// Objects profiles a file of customers, products or SKUs.
 type Objects struct {
 	Survey
-	missing []string // of the members that are asked for
-	needs   []string // without which no row can be read
+	missing []string // fields to ask about
+	needs   []string // required fields
 }
 
-// OfObjects begins the survey of a list with this header.
+// OfObjects returns an empty profile for header.
 func OfObjects(table *headers.Table, needs, header []string) *Objects {
 	l := &Objects{Survey: Survey{code: -1}, needs: needs}
 	columns := table.Of(header)
@@ -39,13 +39,13 @@ func OfObjects(table *headers.Table, needs, header []string) *Objects {
 	return l
 }
 
-// Ask puts the questions about the list, once all rows are added, and says in how what follows.
+// Ask raises questions and applies their answers to how. Call it after adding all rows.
 func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 	t.survey = &l.Survey
 	rest := slices.DeleteFunc(t.unmapped(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field != "" })
 	taken := map[*column]bool{}
 	for _, member := range l.missing {
-		// A question has the same columns whatever is answered to others (Q2), so two may choose the same.
+		// Choices must not depend on other answers (Q2), so two answers may select one column.
 		among := slices.DeleteFunc(slices.Clone(rest), func(c *column) bool { return !l.mayBe(c, member) })
 		if len(among) == 0 {
 			continue
@@ -86,7 +86,7 @@ func (t *Talk) SkipTotal(last []string, how *wire.ImportReading) {
 	}
 }
 
-// putColumn puts one of several questions that choose among the same columns. A column is taken once.
+// putColumn raises a column question, rejecting an answer that selects a taken column.
 func (t *Talk) putColumn(q *question, taken map[*column]bool) {
 	if one := t.putChoice(q); one != nil && one.of != nil {
 		if taken[one.of] {
@@ -112,7 +112,6 @@ func (l *Objects) mayBe(c *column, member string) bool {
 	return c.tellsApart() && (slices.Contains(l.needs, member) || !c.isHarmless() && c.most(func(v *value) bool { return strings.ContainsAny(v.key, spelling.Digits) }))
 }
 
-// isWords reports a few words, as a name has.
 func isWords(v *value) bool {
 	const wordsMax = 5
 	return strings.ContainsFunc(v.key, unicode.IsLetter) && !strings.ContainsAny(v.key, "@/"+spelling.Digits) && len(strings.Fields(v.key)) <= wordsMax

@@ -6,10 +6,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Orders is the survey of a list of past orders.
+// Orders profiles an order history file.
 type Orders struct{ Survey }
 
-// OfOrders begins the survey of a list with this header. fields has what each column is by its name; "" for none.
+// OfOrders returns an empty profile. fields holds each column's detected field, or "".
 func OfOrders(header, fields []string) *Orders {
 	l := &Orders{Survey{code: -1}}
 	for at, field := range fields {
@@ -18,11 +18,12 @@ func OfOrders(header, fields []string) *Orders {
 	return l
 }
 
-// Ask puts the questions about the list, once all rows are added: which column has what an order needs, where none is called so.
+// Ask raises questions for undetected order fields. Call it after adding all rows.
 func (l *Orders) Ask(t *Talk) {
 	t.survey = &l.Survey
 	for _, c := range t.unmapped(l.columns) {
-		if c.field == "customer.email" && c.filled.rows > 0 && !c.any(isEmail) { // Customer, with names or numbers
+		// a "Customer" column of names or IDs
+		if c.field == "customer.email" && c.filled.rows > 0 && !c.any(isEmail) {
 			t.mean(wire.ColumnMeaning{Column: c.header, Means: wire.MeansNote})
 			c.field = ""
 		}

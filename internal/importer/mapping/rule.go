@@ -12,47 +12,46 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// weight is how much a column is asked about.
+// weight determines how a column is asked about.
 type weight int
 
 const (
 	note   weight = iota
-	common        // it is named in the one question at the end
-	own           // it has a question, unless there are too many
+	common        // listed in the combined question
+	own           // own question, subject to ownMax
 	always
-	besides // it has one, and takes the place of no other
+	besides // own question, not counted toward ownMax
 )
 
 const (
-	// formRowsMin is how many rows show the form of a column. Of fewer nothing is taken for a note by its form.
+	// formRowsMin is the sample size needed to dismiss a column by its values.
 	formRowsMin = 20
-	// ownMax is how many questions people answer with care. More go into the common one.
+	// ownMax limits individual questions so that users read them. The rest are combined.
 	ownMax = 3
-	// shortCodeMax is the length of numbers that are rather those of rows than codes.
+	// shortCodeMax is the length up to which numbers are probably row numbers.
 	shortCodeMax = 5
 )
 
-// Codes is the survey of a list of codes.
+// Codes profiles a file of codes.
 type Codes struct {
 	Survey
 	sense    *wire.HeaderSense
-	campaign bool // one says what the codes give
+	campaign bool // a campaign supplies the value
 	now      wire.Time
-	currency string // of the project
-	// passed could have said what codes are worth, and another column was chosen. They have money in some rows, and none in others.
+	currency string // project currency
+	// passed lists value column candidates with amounts in only some rows.
 	passed []*column
 }
 
-// doubted are the fields of columns that the reader knows, and whose cells may leave something open.
+// doubted lists recognized fields whose cells may be ambiguous.
 const doubted = " code reported status spent valid usable uses_left "
 
-// worthFields say what a code is worth.
 const worthFields = " value discount gift_amount gift_balance loyalty_points loyalty_balance "
 
-// exportedLimit is a column in which an export leaves a cell empty for no limit, and a program for one use.
+// exportedLimit is ambiguous when empty: unlimited in exports, single-use in generated files.
 const exportedLimit = "redemption_quantity"
 
-// OfCodes begins the survey of a list with this header. how is what is known before it is read.
+// OfCodes returns an empty profile for header and the settings known in advance.
 func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, error) {
 	sense, err := wire.SenseOf(header, how)
 	if err != nil {
@@ -74,14 +73,14 @@ func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, er
 	return l, nil
 }
 
-// Needed reports that the rows have to be added. Most lists of programs leave nothing open.
+// Needed reports whether any column needs profiling.
 func (s *Survey) Needed() bool { return len(s.columns) > 0 }
 
 func (l *Codes) has(fields string) bool {
 	return slices.ContainsFunc(l.sense.Fields, func(f string) bool { return vocabulary.Has(fields, f) })
 }
 
-// Ask puts the questions about the list, once all rows are added.
+// Ask raises the file's questions. Call it after adding all rows.
 func (l *Codes) Ask(t *Talk) {
 	t.survey = &l.Survey
 	rest := slices.DeleteFunc(t.unmapped(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field == exportedLimit })
@@ -138,18 +137,16 @@ func (l *Codes) hasForeignCurrencies(c *column) bool {
 	})
 }
 
-// gives is what the codes of a list are.
 type gives struct{ cards, balance bool }
 
-// hasDiscounts reports a list that may have some, alone or beside cards.
 func (l *Codes) hasDiscounts(kind gives) bool { return !kind.cards || l.sense.Mixed }
 
 func (l *Codes) refuses(c *column) bool {
 	return c.any(func(v *value) bool { return l.sense.Refuses(c.at, v.text) })
 }
 
-// askCode asks which column has the codes: where none is called so, where two are, or where short numbers are beside longer ones.
-// It returns the other columns, and whether no code can be read without an answer.
+// askCode asks for the code column if it is missing or ambiguous. It returns the other columns and
+// whether parsing requires an answer.
 func (l *Codes) askCode(t *Talk, all []*column) (rest []*column, open bool) {
 	var named, others []*column
 	for _, c := range all {
@@ -184,7 +181,7 @@ func (l *Codes) askCode(t *Talk, all []*column) (rest []*column, open bool) {
 	case l.code < 0:
 		return without(all, []*column{chosen.of}), false
 	}
-	for _, c := range among { // the other questions were put beside this one, and stay the same (Q2)
+	for _, c := range among { // keep the other questions stable (Q2)
 		if c != chosen.of {
 			t.mean(wire.ColumnMeaning{Column: c.header, Means: wire.MeansNote})
 		}
@@ -192,8 +189,8 @@ func (l *Codes) askCode(t *Talk, all []*column) (rest []*column, open bool) {
 	return without(all, among), false
 }
 
-// isTheCode reports that the only column which tells the rows apart needs no question: its cells are long, and its name is not that
-// of an order, a person or a product. The list says what its codes are worth, so it is one of codes.
+// isTheCode reports whether the only unique column is safely the code: it is long, is not named for
+// another entity, and the file has values.
 func (l *Codes) isTheCode(c *column) bool {
 	return l.rows >= formRowsMin && l.has(worthFields) && c.all(func(v *value) bool { return len(v.key) > shortCodeMax }) &&
 		!c.isHarmless() && !c.says(vocabulary.Target) && !l.sense.NamesPeople(c.at) && !slices.Contains(vocabulary.Words(c.header), "id") && !l.refuses(c)
@@ -203,7 +200,7 @@ func without(all, some []*column) []*column {
 	return slices.DeleteFunc(all, func(c *column) bool { return slices.Contains(some, c) })
 }
 
-// askWorth asks which column says what a code is worth, where nothing does.
+// askWorth asks for the value column if none was detected.
 func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, open bool) {
 	if l.campaign || l.has(worthFields) {
 		return all, false
@@ -218,7 +215,8 @@ func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, o
 		among = rest
 	}
 	chosen := t.putChoice(whichWorth(among, kind.cards))
-	if chosen == nil && kind.cards && len(among) == 1 && !among[0].any(isPercent) { // money or points: the other questions are the same
+	// either unit yields the same remaining questions
+	if chosen == nil && kind.cards && len(among) == 1 && !among[0].any(isPercent) {
 		kind.balance = true
 		return without(all, among), false
 	}
@@ -234,7 +232,7 @@ func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, o
 	return without(all, []*column{chosen.of}), false
 }
 
-// weigh is the rule. The first case that fits decides.
+// weigh ranks a column's question. Case order matters.
 func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 	switch {
 	case c.field == "status", c.says(vocabulary.Secret):
@@ -244,18 +242,19 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 	case l.hasCodes(c):
 		return own
 	case asks == wire.QuestionDay && (l.comes(c) && !c.isHarmless() || c.most(l.isAhead)):
-		return always // as a note it lets codes work for ever
+		return always // if ignored, codes never expire
 	case asks == wire.QuestionPerson && l.sense.Mixed && c.partly() && c.any(isEmail) && !c.most(isEmail):
-		return besides // a list that is kept by hand, with personal codes among its cards
+		return besides // personal codes mixed with cards
 	case c.isHarmless():
 		return note
 	case asks == wire.QuestionNumber && l.countsUses(c):
-		return besides // as a note it makes used codes new again
+		return besides // if ignored, used codes become new
 	case asks == wire.QuestionState && c.says(vocabulary.KindWords) && c.any(func(v *value) bool { return v.key == "%" }):
-		return besides // as a note it leaves open what each number is
+		return besides // if ignored, values have no unit
 	case asks == wire.QuestionNumber && l.sense.Mixed && !kind.balance && c.says(vocabulary.LeftNames) && c.any(isFraction):
-		return besides // as a note it makes cards full again
-	case c.most(isWeekdays), asks == wire.QuestionNumber && slices.Contains(l.passed, c) && c.any(isNeutral): // a till has a column for each kind of code, and 0 in the others
+		return besides // if ignored, cards regain their full balance
+	// POS exports have a zero-filled column per type
+	case c.most(isWeekdays), asks == wire.QuestionNumber && slices.Contains(l.passed, c) && c.any(isNeutral):
 		return besides
 	case l.sense.Reads(c.at), c.isMark():
 		return own
@@ -279,7 +278,7 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 	return l.byForm()
 }
 
-// byForm is for a column that is a note by its form alone.
+// byForm ranks a column that only its values suggest is metadata.
 func (l *Codes) byForm() weight {
 	if l.rows < formRowsMin {
 		return common
@@ -294,23 +293,22 @@ func (l *Codes) weighDays(c *column) weight {
 	return l.byForm()
 }
 
-// comes reports a column with a day in the future.
 func (l *Codes) comes(c *column) bool { return c.any(l.isAhead) }
 
 func (l *Codes) isAhead(v *value) bool { return wire.FormOf(v.text).Day > l.now || isEnd(v) }
 
-// hasDays reports a column of days. Among those of the future people write much else: never, 12 months.
+// hasDays tolerates text such as "never" and "12 months" among future dates.
 func (l *Codes) hasDays(c *column) bool {
 	return c.most(isDay) || c.any(func(v *value) bool { return l.isAhead(v) && !isNumber(v) }) && 3*(c.count(isDay)+c.count(isEnd)) >= len(c.values) ||
 		2*c.count(isEnd) > len(c.values)
 }
 
-// countsUses reports cells like 3/100, where no other column says how often codes were used.
+// countsUses recognizes cells such as 3/100 if there is no usage column.
 func (l *Codes) countsUses(c *column) bool {
 	return c.any(isUsedOf) && c.most(isUsedOf) && !l.has(" redeemed_quantity ")
 }
 
-// weighPeople lets those be whom a card was sent to: whoever has a card can spend it.
+// weighPeople ignores card recipients, since any bearer can spend a card.
 func (l *Codes) weighPeople(c *column, kind gives) weight {
 	switch {
 	case c.says(vocabulary.State), l.refuses(c), !kind.cards && (c.partly() || c.most(isEmail)):
@@ -321,7 +319,6 @@ func (l *Codes) weighPeople(c *column, kind gives) weight {
 	return note
 }
 
-// weighOne is for one value in all rows.
 func (l *Codes) weighOne(c *column, kind gives) weight {
 	switch {
 	case c.says(vocabulary.State):
@@ -342,16 +339,17 @@ func (l *Codes) weighNumbers(c *column, kind gives) weight {
 	case c.says(vocabulary.Limit), c.any(isPercent), strings.Contains(c.header, "%"), c.hasLimitsInWords(), money && !kind.cards, kind.cards && !kind.balance && (money || !c.differs()):
 		return own
 	case money && l.sense.Mixed && (c.partly() || !l.has(" value ")), slices.Contains(l.passed, c):
-		return common // it may be a condition of the discounts, or what they take off
+		return common // possibly a discount's condition or value
 	case money:
-		return note // what a card had at first, or what was spent
+		return note // initial balance or amount spent
 	case !c.differs(), c.partly():
 		return common
 	}
 	return l.byForm()
 }
 
-// limitOwn leaves so many questions of their own, and one at least. Those come first that say whether a code works, then those of days.
+// limitOwn demotes questions beyond the limit, keeping at least one. Validity questions rank first,
+// then dates.
 func limitOwn(all []*question, most int) {
 	first := []string{wire.QuestionDay, wire.QuestionPerson, wire.QuestionFilled, wire.QuestionState}
 	ranked := slices.DeleteFunc(slices.Clone(all), func(q *question) bool { return q.weight == besides })
@@ -365,7 +363,7 @@ func limitOwn(all []*question, most int) {
 	}
 }
 
-// tellsKinds reports a column that calls some codes gift cards, where their money could be taken for a discount.
+// tellsKinds reports whether c marks gift cards that could be mistaken for discounts.
 func (l *Codes) tellsKinds(c *column, kind gives) bool {
 	calls := func(what string) bool { return c.any(func(v *value) bool { return wire.FormOf(v.text).Kind == what }) }
 	return l.sense.Mixed && l.has(" value ") && !l.has(" voucher_type type ") && !l.sense.Reads(c.at) &&

@@ -11,46 +11,45 @@ import (
 )
 
 const (
-	// valuesMax is how many different cells of a column are kept (Q5). More tell nothing new of its form.
+	// valuesMax limits the distinct values sampled per column (Q5).
 	valuesMax = 64
-	// valueBytesMax is how much of a cell is kept. A longer one is a sentence.
+	// valueBytesMax truncates cells; longer ones are prose.
 	valueBytesMax = 80
-	// codesMax is how many codes are kept to find them in other columns: some 2 MB.
+	// codesMax limits the codes retained for cross-column matching to about 2 MB.
 	codesMax = 100_000
 )
 
-// Survey is what was seen of a list. It is for one goroutine.
+// Survey holds a file's column statistics. It is not safe for concurrent use.
 type Survey struct {
-	columns []*column // that may be asked about
+	columns []*column
 	rows    int64
-	code    int // the column whose cells are looked for in others; -1 for none
+	code    int // index of the code column, or -1
 	codes   map[uint64]struct{}
 	seed    maphash.Seed
 }
 
-// column is what was seen of one.
 type column struct {
 	at     int
 	header string
-	field  string // what the reader takes it for
+	field  string // detected field
 
-	values  []*value // in the order of the list
+	values  []*value // in file order
 	byKey   map[string]*value
-	repeats int64 // rows with a value that was kept before
+	repeats int64 // rows repeating a sampled value
 	empty   value
-	filled  value // all rows with something
+	filled  value // all non-empty rows
 	last    string
-	falls   bool // a cell is not above the one before it, as it is where rows are numbered
+	falls   bool // not strictly increasing, so not row numbers
 }
 
-// value is what some rows have.
+// value is a distinct cell value and its statistics.
 type value struct {
-	key, text string // as wire.CellValue has it, and as it was written first
+	key, text string // normalized by wire.CellValue, and as first written
 	rows      int64
 	line      int
-	code      string // in that line
-	cards     int64  // rows that have become gift cards
-	money     int64  // on these
+	code      string // code in that line
+	cards     int64  // gift card rows
+	money     int64  // their total balance
 }
 
 func (v *value) add(line int) {
@@ -59,12 +58,11 @@ func (v *value) add(line int) {
 	}
 }
 
-// watch has a column noted.
 func (s *Survey) watch(at int, header, field string) {
 	s.columns = append(s.columns, &column{at: at, header: strings.TrimSpace(header), field: field, byKey: map[string]*value{}})
 }
 
-// Add notes a row.
+// Add records a row.
 func (s *Survey) Add(cells []string, line int) {
 	if s.isSum(cells) || s.isCaption(cells) {
 		return
@@ -100,7 +98,7 @@ func (s *Survey) Add(cells []string, line int) {
 	}
 }
 
-// isSum reports a row with a word for one and numbers alone. With its empty cells each column would be one that only some rows fill.
+// isSum recognizes a totals row, whose blanks would make every column look sparse.
 func (s *Survey) isSum(cells []string) bool {
 	return s.rows > 1 && s.code >= 0 && s.code < len(cells) && !strings.ContainsAny(cells[s.code], spelling.Digits) &&
 		vocabulary.Has(vocabulary.SumWords, spelling.Fold(cells[s.code])) && !slices.ContainsFunc(s.columns, func(c *column) bool {
@@ -109,7 +107,7 @@ func (s *Survey) isSum(cells []string) bool {
 	})
 }
 
-// isCaption reports a row of a wider table that has some words in its first cell, and nothing else: a heading, or the foot of a report.
+// isCaption recognizes a heading or footer, with text only in its first cell.
 func (s *Survey) isCaption(cells []string) bool {
 	return s.rows > 2 && len(s.columns) > 2 && len(cells) > 0 && (strings.Contains(strings.TrimSpace(cells[0]), " ") || !strings.ContainsAny(cells[0], spelling.Digits)) &&
 		!slices.ContainsFunc(cells[1:], func(cell string) bool { return strings.TrimSpace(cell) != "" })
@@ -129,7 +127,7 @@ func cut(text string, most int) string {
 	return strings.ToValidUTF8(text[:most], "")
 }
 
-// hasCodes reports a column of which half the values are codes of the list, and that not each row fills.
+// hasCodes reports whether c is sparse and at least half its values are codes of the file.
 func (s *Survey) hasCodes(c *column) bool {
 	return c.empty.rows > 0 && 2*c.count(func(v *value) bool {
 		_, is := s.codes[maphash.String(s.seed, v.key)]
@@ -137,7 +135,7 @@ func (s *Survey) hasCodes(c *column) bool {
 	}) >= len(c.values)
 }
 
-// credit adds a gift card to the values of its row.
+// credit adds a gift card balance to its row's values.
 func (s *Survey) credit(cells []string, money int64) {
 	for _, c := range s.columns {
 		key := c.keyOf(cells)
@@ -153,7 +151,6 @@ func (s *Survey) credit(cells []string, money int64) {
 	}
 }
 
-// forgetMoney is for another reading of the list.
 func (s *Survey) forgetMoney() {
 	for _, c := range s.columns {
 		for _, v := range append([]*value{&c.empty, &c.filled}, c.values...) {

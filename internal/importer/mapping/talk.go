@@ -10,13 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Talk is the questions about one list, and their answers. It is for one goroutine.
+// Talk holds one file's mapping, questions and answers. It is not safe for concurrent use.
 type Talk struct {
 	list   string
-	header string                       // the checksum of all names
-	said   map[string]string            // letters by the id of their question
-	wrong  []string                     // answers that cannot be given
-	memory map[string]wire.ImportAnswer // by Key
+	header string                       // checksum of the column names
+	said   map[string]string            // choice letters by question ID
+	wrong  []string                     // invalid answers
+	memory map[string]wire.ImportAnswer // saved answers by key
 
 	names      []string // the trimmed header
 	entries    []entry  // the mapping
@@ -31,21 +31,21 @@ type Talk struct {
 
 	survey   *Survey
 	ids      map[string]bool
-	doubts   map[string]string // the ids of the questions of doubtKinds, which other answers may settle
+	doubts   map[string]string // question IDs for doubtKinds
 	put      []*question
-	spared   []*question // about columns that the rule takes for notes
-	secrets  []string    // columns that are called so
+	spared   []*question // unasked, for presumed metadata columns
+	secrets  []string    // columns named like secrets
 	remarks  []*column
 	meanings []wire.ColumnMeaning
 	learned  map[string]wire.ImportAnswer
-	currency string // of all gift cards; "" where they have several, or none
+	currency string // of the gift cards, unless mixed
 	mixed    bool
 }
 
 var oneAnswer = regexp.MustCompile(`^([0-9]{4})([a-z]+)$`)
 
-// NewTalk begins one about a list of a kind, such as codes. answers are those of the request, memory those that the project keeps,
-// by the keys that Learned gave them.
+// NewTalk returns a Talk for a file type, such as "codes". answers come from the request; saved
+// answers are keyed as in Learned.
 func NewTalk(list string, header []string, answers string, memory map[string]wire.ImportAnswer) *Talk {
 	t := &Talk{list: list, said: map[string]string{}, memory: memory, ids: map[string]bool{}, learned: map[string]wire.ImportAnswer{}, survey: new(Survey)}
 	t.names = trimmed(header)
@@ -69,13 +69,12 @@ func NewTalk(list string, header []string, answers string, memory map[string]wir
 	return t
 }
 
-// key is what an answer is remembered by. about is "" for all that is said of one column.
+// key returns a saved answer's key. about is empty for a column's own question.
 func (t *Talk) key(about, column string) string {
-	const nameBytesMax = 120 // a key of the catalog has room for it
+	const nameBytesMax = 120 // fits a catalog key
 	return t.list + "/" + about + "/" + cut(nameOf(column), nameBytesMax)
 }
 
-// remembers returns what was answered about a column; nil for nothing.
 func (t *Talk) remembers(c *column) *wire.ImportAnswer {
 	if before, ok := t.memory[t.key("", c.header)]; ok {
 		return &before
@@ -92,7 +91,7 @@ func (t *Talk) newID(checksum uint32) (id string) {
 	return id
 }
 
-// hear gives a question its id, and takes what the request answers to it.
+// hear assigns q's ID and consumes the request's answer to it.
 func (t *Talk) hear(q *question) (answered bool) {
 	if q.id == "" {
 		q.id = t.newID(q.checksum())
@@ -116,11 +115,11 @@ func (t *Talk) learn(key, kind string, m wire.ColumnMeaning) {
 	t.learned[key] = wire.ImportAnswer{List: t.list, Kind: kind, ColumnMeaning: m}
 }
 
-// putChoice puts a question that chooses among columns. It returns the answer; nil while there is none.
+// putChoice raises a question that selects a column and returns the answer, or nil.
 func (t *Talk) putChoice(q *question) *choice {
 	t.put = append(t.put, q)
 	keyOf := func(one *choice) string {
-		if one.of == nil { // none of them: which holds for these columns alone
+		if one.of == nil { // "none" applies only to this set of columns
 			return t.key(q.field, q.id)
 		}
 		return t.key(q.field, one.Column)
@@ -144,7 +143,7 @@ func (t *Talk) putChoice(q *question) *choice {
 	return q.chosen[0]
 }
 
-// putColumns puts the questions about single columns, as their weights say.
+// putColumns raises per-column questions by priority.
 func (t *Talk) putColumns(all []*question) {
 	limitOwn(all, ownMax-len(t.put))
 	var rest []*question
@@ -165,8 +164,8 @@ func (t *Talk) putColumns(all []*question) {
 	}
 }
 
-// Insist asks about the columns for which a reading has refused the list, where the rule has taken them for notes (Q1). A name
-// beside a discount is one, in a list that seems to have cards alone.
+// Insist raises questions for presumed metadata columns that the reader rejected (Q1), such as a
+// customer name on a discount in a file of cards.
 func (t *Talk) Insist(headers []string) {
 	for _, q := range t.spared {
 		if slices.Contains(headers, q.of.header) {
@@ -175,8 +174,8 @@ func (t *Talk) Insist(headers []string) {
 	}
 }
 
-// settle finds the answer about a column: that of the request, or else the one that is remembered (Q3). again says that this
-// one does not fit the list any more.
+// settle applies the request's or the saved answer (Q3). again reports that the saved one no longer
+// fits.
 func (t *Talk) settle(q *question) (again, has bool) {
 	if t.hear(q) {
 		t.answer(q)
@@ -192,14 +191,14 @@ func (t *Talk) settle(q *question) (again, has bool) {
 		q.fresh = slices.DeleteFunc(slices.Clone(q.values), func(v *value) bool { return slices.Contains(m.Works, v.key) || slices.Contains(m.Off, v.key) })
 	}
 	if m.Means == wire.MeansNote && before.Kind != q.kind && q.weight > note {
-		return true, false // its form has changed
+		return true, false // the column's type changed
 	}
 	for _, one := range q.choices {
 		if one.Means == m.Means && (m.Means != wire.MeansValues || one.works != nil && slices.Contains(m.Works, one.works.key)) {
 			q.chosen = append(q.chosen, one)
 		}
 	}
-	if q.chosen == nil && m.Means == wire.MeansValues { // one value alone stands there this time
+	if q.chosen == nil && m.Means == wire.MeansValues { // this file has only one value
 		if slices.ContainsFunc(q.values, func(v *value) bool { return slices.Contains(m.Works, v.key) }) {
 			q.chosen = q.choices[:1]
 		} else if none := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == m.Means && one.works == nil }); none >= 0 {
@@ -207,7 +206,7 @@ func (t *Talk) settle(q *question) (again, has bool) {
 		}
 	}
 	byRows := slices.Contains([]string{wire.MeansNote, wire.MeansNothing, wire.MeansValues, wire.MeansFilled, wire.MeansEmpty, wire.MeansSkip}, m.Means)
-	if !byRows && q.chosen == nil { // another column is that field, or the cells are something else
+	if !byRows && q.chosen == nil { // the field is taken, or the cells changed type
 		return true, false
 	}
 	t.mean(m)
@@ -217,13 +216,13 @@ func (t *Talk) settle(q *question) (again, has bool) {
 	if again = len(q.fresh) > 0 && (byRows && q.weight > note || m.Means == wire.MeansValues); again {
 		q.chosen = nil
 	} else if q.chosen == nil {
-		q.weight = min(q.weight, common) // nothing is open, and no letter says what holds
+		q.weight = min(q.weight, common) // settled, but no choice represents the answer
 	}
 	q.remembered = !again
 	return again, true
 }
 
-// answer says what the chosen answers mean, and has it remembered together with the values of earlier lists.
+// answer applies the chosen answer and saves it, merged with earlier values.
 func (t *Talk) answer(q *question) {
 	m := wire.ColumnMeaning{Column: q.of.header, Means: q.chosen[0].Means}
 	for _, v := range q.values {
@@ -235,7 +234,7 @@ func (t *Talk) answer(q *question) {
 	}
 	before := t.remembers(q.of)
 	if m.Means == wire.MeansNote && q.values != nil && (q.of.field == "status" || before != nil && before.Means == wire.MeansValues && len(q.values) == 1) {
-		m.Means = wire.MeansValues // these work, and others keep what they mean
+		m.Means = wire.MeansValues // enable these values and preserve the others
 	}
 	if before != nil && before.Means == m.Means {
 		known := slices.Concat(m.Works, m.Off)
@@ -249,7 +248,8 @@ func (t *Talk) answer(q *question) {
 	t.learn(t.key("", m.Column), q.kind, m)
 }
 
-// putCommon asks whether one of some columns matters. Those that are named get their own question, the others are notes.
+// putCommon raises the combined question. Selected columns get their own question; the rest become
+// metadata.
 func (t *Talk) putCommon(some []*question, settled map[*question]bool) {
 	q := &question{kind: wire.QuestionCommon}
 	q.add(wire.MeansNote)
@@ -268,14 +268,14 @@ func (t *Talk) putCommon(some []*question, settled map[*question]bool) {
 		case slices.Contains(q.chosen, q.choices[i+1]):
 			t.put = append(t.put, of)
 		default:
-			of.chosen = of.choices[:1] // a note
+			of.chosen = of.choices[:1] // metadata
 			t.answer(of)
 			t.put = append(t.put, of)
 		}
 	}
 }
 
-// Read says in a reading what the answers mean. It returns the secrets that are left out without an answer (Q4).
+// Read applies the answers to how and returns the secret columns dropped for lack of one (Q4).
 func (t *Talk) Read(how *wire.ImportReading) (leftOut []string) {
 	how.Answers, how.Drop = "", slices.Clone(how.Drop)
 	for _, m := range t.meanings {
@@ -293,11 +293,12 @@ func (t *Talk) Read(how *wire.ImportReading) (leftOut []string) {
 	return leftOut
 }
 
-// Wrong returns the answers of the request that belong to no question (Q2), after the last one was put.
+// Wrong returns invalid and unmatched answers (Q2). Call it after raising all questions.
 func (t *Talk) Wrong() []string {
 	wrong := slices.Clone(t.wrong)
 	for id, letters := range t.said {
-		if !slices.ContainsFunc(doubtKinds[:], func(kind string) bool { return id == t.doubts[kind] }) { // which the rows may have settled
+		// the rows may have settled these
+		if !slices.ContainsFunc(doubtKinds[:], func(kind string) bool { return id == t.doubts[kind] }) {
 			wrong = append(wrong, id+letters)
 		}
 	}
@@ -305,16 +306,16 @@ func (t *Talk) Wrong() []string {
 	return wrong
 }
 
-// Learned returns what the project is to remember of the request's answers, by keys for NewTalk.
+// Learned returns the answers to save, keyed for NewTalk.
 func (t *Talk) Learned() map[string]wire.ImportAnswer { return t.learned }
 
-// BeginMoney is called before each reading of the rows, and AddMoney with each that becomes a gift card.
+// BeginMoney resets gift card totals. Call it before each pass.
 func (t *Talk) BeginMoney() {
 	t.survey.forgetMoney()
 	t.currency, t.mixed = "", false
 }
 
-// AddMoney adds what is left on a card to the answers that concern it.
+// AddMoney adds a card's balance to the choices that affect its row.
 func (t *Talk) AddMoney(cells []string, left int64, currency string) {
 	if len(t.put) > 0 {
 		t.mixed, t.currency = t.mixed || t.currency != "" && t.currency != currency, currency

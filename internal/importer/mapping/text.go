@@ -8,10 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// samplesMax is how many cells show what a column is.
 const samplesMax = 3
 
-// samples are all values of a column that has a few words, since any of them may be the one that matters, and else the first.
+// samples returns all values of an enumerated column, since any may matter, and otherwise the first
+// few.
 func (c *column) samples() []*value {
 	if c.few() && !c.differs() && !c.most(isNumber) && !c.most(isDay) {
 		return c.values
@@ -19,14 +19,12 @@ func (c *column) samples() []*value {
 	return c.values[:min(len(c.values), samplesMax)]
 }
 
-// remarksMeans say what becomes of the codes with a remark.
 var remarksMeans = map[string]string{
 	wire.MeansNote:  "treat them as notes, except in rows that I correct",
 	wire.MeansEmpty: "import these codes as disabled, so that I can review them",
 	wire.MeansSkip:  "skip these codes",
 }
 
-// fields say what a column is that an answer makes one of the docs.
 var fields = map[string]string{
 	"code": "the code", "source_id": "the unique ID of each row", "name": "the name", "email": "the email address", "phone": "the phone number", "price": "the price", "product_id": "the product of a SKU",
 	"created_at": "the order date", "total_amount": "the amount paid", "customer.source_id": "the customer ID in your shop", "customer.email": "the customer's email address",
@@ -52,7 +50,7 @@ var fields = map[string]string{
 
 const holder = "all; if a row has a customer, only this customer can use the code. Orders must use the same identifier"
 
-// Questions returns those that are open, and those that have an answer.
+// Questions returns the open and answered questions.
 func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 	priced := !t.mixed && !slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == wire.QuestionAmounts && q.chosen == nil })
 	for _, q := range t.put {
@@ -62,7 +60,7 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 			out.Column, out.Digits = q.of.header, q.digits()
 		case q.doubt != nil:
 			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
-			// One use, and a discount, give nothing away.
+			// Defaults of single use and discount cannot lose money.
 			out.Stops = q.doubt.Costly || !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero, wire.QuestionMinus}, q.kind)
 		}
 		for _, one := range q.choices {
@@ -86,7 +84,7 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 	return open, answered
 }
 
-// digits is all that is told of the cells of a secret; 0 unless they are numbers of one length.
+// digits returns a secret's uniform digit count, or 0. Nothing else about it is disclosed.
 func (q *question) digits() int64 {
 	if q.kind != wire.QuestionSecret || len(q.of.values) == 0 {
 		return 0
@@ -98,7 +96,7 @@ func (q *question) digits() int64 {
 	return int64(n)
 }
 
-// shown are the values of a question, or samples of its column. Those of people and secrets are not shown (Q4).
+// shown returns the values to display, omitting secrets (Q4).
 func (q *question) shown() (all []wire.ImportValue) {
 	values := q.values
 	switch {
@@ -125,7 +123,7 @@ func (q *question) shown() (all []wire.ImportValue) {
 	return all
 }
 
-// text has no samples: a job keeps it, and a sample may be a code or somebody's name.
+// text omits samples, which may be codes or names, because jobs store the text.
 func (q *question) text() string {
 	c, redeemed := q.of, "Which of these can be redeemed?"
 	if q.kind != wire.QuestionState || q.offers("spent") || q.offers("collections") || q.offers("voucher_type") {
@@ -195,7 +193,7 @@ func counted(n int64, thing string) string {
 	return fmt.Sprintf("%d %ss", n, thing)
 }
 
-// worded is an answer with what would follow from it.
+// worded returns a choice with its consequences described.
 func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
 	out := one.ImportChoice
 	if q.of == nil && one.of != nil && !one.of.looksLikePINs() {
@@ -276,7 +274,7 @@ func (q *question) noteText() string {
 	return "all; " + q.of.header + " is only a note"
 }
 
-// ForJob is what a job keeps of open questions: without the samples of cells, but for states.
+// ForJob redacts cell samples, except statuses, so that a job can store the questions.
 func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
 	kept := slices.Clone(open)
 	for i := range kept {
@@ -300,7 +298,7 @@ func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
 	return kept
 }
 
-// Chosen returns the first answer that was given to a question.
+// Chosen returns the first selected choice of an answered question.
 func Chosen(q *wire.ImportQuestion) wire.ImportChoice {
 	return q.Answers[slices.IndexFunc(q.Answers, func(one wire.ImportChoice) bool { return strings.Contains(q.Answer, one.ID) })]
 }

@@ -12,10 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// decimal is a number as programs write it. Magento has four places, also where the currency has two. Three may be thousands.
+// decimal accepts Magento's four decimals but not three, which may be a thousands group.
 var decimal = regexp.MustCompile(`^[0-9]{1,15}(\.([0-9]{1,2}|[0-9]{4,9}))?$`)
 
-// money reads an amount; an empty cell is 0. Discounts and refunds are negative in some files.
+// money parses an amount, or 0 if empty. Discounts and refunds may be negative.
 func (r *row) money(o *Order, what field, cell string) int64 {
 	text := cell
 	if what == discount || what == refunded || what == refundList {
@@ -38,7 +38,7 @@ func (r *row) money(o *Order, what field, cell string) int64 {
 	return amount
 }
 
-// major reads 12.50 as 1250, rounded half up to the smallest unit.
+// major converts 12.50 to 1250, rounding half up.
 func major(text, currency string) (amount int64, wrong string) {
 	exact, ok := new(big.Rat), decimal.MatchString(text)
 	if ok {
@@ -55,7 +55,7 @@ func major(text, currency string) (amount int64, wrong string) {
 	return -1, wrong
 }
 
-// count reads a whole number; an empty cell is 0.
+// count parses an integer, or 0 if empty.
 func (r *row) count(o *Order, what field, cell string) int64 {
 	if cell == "" {
 		return 0
@@ -68,10 +68,10 @@ func (r *row) count(o *Order, what field, cell string) int64 {
 	return n
 }
 
-// unitsMax is more than a line has, and so few that no product with a price wraps.
+// unitsMax keeps quantity × price from overflowing.
 const unitsMax = 9_000
 
-// units reads how many were bought. What was sold by weight, or in huge numbers, is one thing, and not whole.
+// units parses a quantity. Fractional or huge quantities return 1, false.
 func (r *row) units(o *Order, what field, cell string) (n int64, whole bool) {
 	if cell = strings.Replace(spelling.ASCII(cell), ",", ".", 1); !decimal.MatchString(cell) {
 		if _, err := strconv.ParseFloat(cell, 64); err != nil {
@@ -87,13 +87,11 @@ func (r *row) units(o *Order, what field, cell string) (n int64, whole bool) {
 	return n, true
 }
 
-// witnesses tell the order of numbers that somebody has said.
+// witnesses holds an unambiguous date for each field order.
 var witnesses = map[string]string{wire.DatesDMY: "31/12/2000", wire.DatesMDY: "12/31/2000"}
 
-// yearLast is a date whose first number is the day or the month.
 var yearLast = regexp.MustCompile(`^[0-9]{1,2}[./-][0-9]{1,2}[./-][0-9]{2}`)
 
-// isWitness reports such a date that can be read in one way only.
 func isWitness(cell string) bool {
 	if !yearLast.MatchString(cell) {
 		return false
@@ -102,7 +100,6 @@ func isWitness(cell string) bool {
 	return unclear == "" && times[0] != 0
 }
 
-// date reads when the order was placed.
 func (r *row) date(o *Order) wire.Time {
 	cell := r.get(placed)
 	if at, err := time.Parse("2006-01-02 15:04:05 -0700", cell); err == nil {

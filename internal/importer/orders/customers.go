@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 )
 
-// AddCustomers writes the orders of Voucherify with one more column, customer_source_id. The orders name their customers by
-// Voucherify's ids alone; its export of customers has both.
+// AddCustomers adds customer_source_id to a Voucherify order export by joining it with the customer
+// export.
 func AddCustomers(w io.Writer, orders, customers *spreadsheet.Table) error {
 	id, source, named := find(customers.Header(), "id"), find(customers.Header(), "source_id"), find(orders.Header(), "customer_id")
 	switch {
@@ -22,7 +22,8 @@ func AddCustomers(w io.Writer, orders, customers *spreadsheet.Table) error {
 	}
 	sources := map[string]string{}
 	err := eachWhole(customers, func(cells []string) error {
-		sources[strings.Clone(cells[id[0]])] = strings.Clone(cells[source[0]]) // the cells are lent
+		// the reader reuses cells
+		sources[strings.Clone(cells[id[0]])] = strings.Clone(cells[source[0]])
 		return nil
 	})
 	if err != nil {
@@ -37,7 +38,7 @@ func AddCustomers(w io.Writer, orders, customers *spreadsheet.Table) error {
 	return errors.Join(err, out.Error())
 }
 
-// eachWhole hands out each row with a cell for every column, and ends at one that cannot be read.
+// eachWhole visits rows padded to the header's width, stopping at the first error.
 func eachWhole(t *spreadsheet.Table, yield func(cells []string) error) error {
 	for {
 		cells, err := t.Read()

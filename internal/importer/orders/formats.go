@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// field is what a column says. The names are shown in a dry run.
+// field is a column's meaning, as shown in dry runs.
 type field string
 
 const (
@@ -18,7 +18,7 @@ const (
 	status    field = "status"
 	cancelled field = "cancelled_at"
 	currency  field = "currency"
-	total     field = "total_amount" // what was left to pay
+	total     field = "total_amount" // amount due
 	gross     field = "amount"       // before discounts and cards
 	discount  field = "discount_amount"
 	refunded  field = "refunded_amount"
@@ -40,23 +40,22 @@ const (
 	lineList   field = "items"
 )
 
-// format is the export of one system.
+// format defines one system's export.
 type format struct {
 	title string
-	// proof are columns that no other format has together.
+	// proof lists the columns that together identify the format.
 	proof []string
-	// columns has the names of each field. Of several in one file the first counts that a row has filled.
+	// columns lists each field's headers. The first non-empty cell wins.
 	columns map[field][]string
 	minor   bool // 1250 is 12.50
-	utc     bool // else times without a zone are the project's
-	list    bool // no known system has written it
-	// states are those that mean something else here than in other formats.
+	utc     bool // default to UTC, not the project's zone
+	list    bool
+	// states overrides the shared status words.
 	states map[string]state
-	// lacks is what the reader of a dry run should know.
+	// lacks is a note for dry runs.
 	lacks string
 }
 
-// added are columns that somebody may add to any file.
 var added = map[field][]string{number: {"order_source_id"}, sourceID: {"customer_source_id"}, code: {"voucher_code"}, discount: {"voucher_amount"}}
 
 var magentoStates = map[string]state{"closed": {status: wire.OrderPaid, refunded: true}}
@@ -89,18 +88,17 @@ var formats = [...]format{
 	}, lacks: "the file has no order IDs or discount amounts: each redemption becomes an order with the redemption's ID"},
 	{title: "Voucherify orders", proof: []string{"id", "status", "amount", "created_at"}, minor: true, utc: true, columns: map[field][]string{
 		number: {"source_id", "id"}, placed: {"created_at"}, status: {"status"}, gross: {"amount"}, discount: {"total_discount_amount"},
-		currency: {"currency"}, // of an export of ours
+		currency: {"currency"}, // in Scrip's exports
 	}},
 }
 
-// state is what a status means here.
+// state is a parsed order status.
 type state struct {
-	status string // "" for a row that never was an order
-	// refunded: all of the money went back, and partly: some of it.
+	status string // empty if the row is not an order
+	// Fully or partly refunded.
 	refunded, partly bool
 }
 
-// states has the statuses of all systems.
 var states = [...]struct {
 	state
 	words string
@@ -114,7 +112,7 @@ var states = [...]struct {
 	{state{}, vocabulary.OrderNever},
 }
 
-// stateOf reads a status. WooCommerce may write wc- before it.
+// stateOf parses a status, ignoring WooCommerce's "wc-" prefix.
 func (f *format) stateOf(cell string) (s state, known bool) {
 	word := spelling.Fold(strings.TrimPrefix(cell, "wc-"))
 	if s, known = f.states[word]; known {
@@ -128,7 +126,7 @@ func (f *format) stateOf(cell string) (s state, known bool) {
 	return s, false
 }
 
-// formatOf finds who wrote a file; nil for nobody who is known.
+// formatOf returns nil for an unknown format.
 func formatOf(header []string) *format {
 	for i := range formats {
 		if !slices.ContainsFunc(formats[i].proof, func(name string) bool { return len(find(header, name)) == 0 }) {
@@ -138,7 +136,7 @@ func formatOf(header []string) *format {
 	return nil
 }
 
-// find returns the places of the columns with a name. # at its end stands for a number.
+// find returns the indexes of matching columns. A trailing # matches any number.
 func find(header []string, name string) (places []int) {
 	name, numbered := strings.CutSuffix(name, "#")
 	name = spelling.Fold(name)

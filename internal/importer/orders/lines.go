@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// readCodes reads the codes of a row that has them in a column. Several with commas between them share one discount, which
-// counts as the first one's: a return refunds the same.
+// readCodes reads the code column. A discount shared by several codes is attributed to the first,
+// which does not affect refunds.
 func (r *row) readCodes(o *Order) {
 	if r.has(object) { // a redemption
 		c := Code{Code: r.get(code), Took: r.money(o, credits, r.get(credits)), Points: r.count(o, points, r.get(points))}
@@ -30,7 +30,7 @@ func (r *row) readCodes(o *Order) {
 	}
 }
 
-// addCode adds what a code took. A card may have paid twice.
+// addCode merges repeated codes, since a card may pay twice.
 func (o *Order) addCode(c Code) {
 	if i := slices.IndexFunc(o.Codes, func(had Code) bool { return had.Code == c.Code }); i >= 0 {
 		o.Codes[i].Took += c.Took
@@ -41,7 +41,6 @@ func (o *Order) addCode(c Code) {
 	}
 }
 
-// addLine adds the goods of a row that has one line of its order.
 func (r *row) addLine(o *Order) {
 	if o.Bad != "" || r.get(quantity) == "" && !r.sumsLines() {
 		return
@@ -65,7 +64,7 @@ func (r *row) addLine(o *Order) {
 	}
 }
 
-// addItem keeps a line. Of an order with too many none is kept: a part of them would have the whole discount.
+// addItem drops all lines if there are too many, since a subset would absorb the whole discount.
 func (o *Order) addItem(id, name string, quantity, amount int64) {
 	o.lineSum += amount
 	if o.TooLong = o.TooLong || len(o.Items) == coupon.OrderItemsMax; o.TooLong {
@@ -77,7 +76,7 @@ func (o *Order) addItem(id, name string, quantity, amount int64) {
 	}
 }
 
-// readLists reads the cells of WooCommerce that have several things in them.
+// readLists parses WooCommerce's multi-value cells.
 func (r *row) readLists(o *Order) {
 	for _, one := range entries(r.get(couponList), "code") {
 		o.addCode(Code{Code: member(one, "code"), Took: r.money(o, couponList, member(one, "amount"))})
@@ -89,14 +88,14 @@ func (r *row) readLists(o *Order) {
 		switch one := r.cell(at); {
 		case member(one, "giftcard-name") != "":
 			o.addCode(Code{Code: member(one, "giftcard-name"), Took: r.money(o, lineList, member(one, "used_balance")), Card: true})
-		case member(one, "quantity") != "" && member(one, "sub_total") != "": // total is what discounts have left
+		case member(one, "quantity") != "" && member(one, "sub_total") != "": // "total" is after discounts
 			n, _ := r.units(o, lineList, member(one, "quantity"))
 			o.addItem(cmp.Or(member(one, "sku"), member(one, "product_id")), member(one, "name"), n, r.money(o, lineList, member(one, "sub_total")))
 		}
 	}
 }
 
-// entries parts a list whose entries begin with one member. Texts in it may have semicolons of their own.
+// entries splits list at its leading key, since values may contain semicolons.
 func entries(list, first string) (all []string) {
 	for _, rest := range strings.Split(";"+list, ";"+first+":")[1:] {
 		all = append(all, first+":"+rest)
@@ -104,7 +103,7 @@ func entries(list, first string) (all []string) {
 	return all
 }
 
-// member returns the value of the first name:value with this name; "" for none.
+// member returns the first value for name in a name:value list, or "".
 func member(entry, name string) string {
 	for part := range strings.SplitSeq(entry, "|") {
 		if value, ok := strings.CutPrefix(part, name+":"); ok {

@@ -12,9 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A list that no known system has written: one of a till, or made by hand. Package headers says what its columns are.
+// Generic files, such as POS exports, use package headers for column detection.
 
-// listPlaces finds the columns of such a list.
 func listPlaces(header []string) map[field][]int {
 	names := make([]string, len(header))
 	for i, cell := range header {
@@ -25,7 +24,7 @@ func listPlaces(header []string) map[field][]int {
 	places := map[field][]int{}
 	for at, column := range headers.Orders.Of(names) {
 		what := field(column.Member)
-		if what == total && header[at] == "amount" && slices.Contains(header, "source_id") { // as an export of ours has it
+		if what == total && header[at] == "amount" && slices.Contains(header, "source_id") { // as in Scrip's exports
 			what = gross
 		}
 		if what != "" {
@@ -35,7 +34,6 @@ func listPlaces(header []string) map[field][]int {
 	return places
 }
 
-// lacks names the columns without which a list has no orders that count.
 func lacks(places map[field][]int) (names []string) {
 	if places[number] == nil {
 		names = append(names, "Order number")
@@ -49,7 +47,6 @@ func lacks(places map[field][]int) (names []string) {
 	return names
 }
 
-// beList reads the header of a file that is of no known format.
 func (f *File) beList() error {
 	f.format, f.places = &format{title: "a list of orders", list: true}, listPlaces(f.header)
 	f.format.minor = f.options.Amounts == wire.AmountsMinor
@@ -74,14 +71,16 @@ func (f *File) beList() error {
 	return nil
 }
 
-// noteUnit looks for an amount that tells the unit of a list: 1250 may be 12.50, and a return would refund a hundred times as much.
+// noteUnit looks for evidence of the amount unit. Misreading 1250 cents would refund 100 times too
+// much.
 func (r *row) noteUnit() {
 	if !r.format.list || r.unitTold {
 		return
 	}
 	for _, what := range [...]field{total, gross} {
 		cell := r.get(what)
-		switch in, _ := coupon.ParseCurrency(r.currency()); { // a wrong one is told with its order
+		// invalid currencies are reported per order
+		switch in, _ := coupon.ParseCurrency(r.currency()); {
 		case wire.FormOf(cell).Fraction:
 			r.unitTold, r.unitOpen, r.doubts = true, "", nil
 		case r.unitOpen == "" && in.Exponent() > 0 && strings.Trim(cell, "0") != "" && strings.Trim(cell, spelling.Digits) == "":
@@ -89,7 +88,7 @@ func (r *row) noteUnit() {
 			r.unitOpen = fmt.Sprintf("%s is %q in line %d, and the unit of amounts is ambiguous: rename the column to %q or %q",
 				name, cell, r.line, name+" ("+in.String()+")", name+" (cents)")
 			if major, wrong := wire.MajorAmount(cell, in.String()); wrong == "" {
-				minor, _ := strconv.ParseInt(cell, 10, 64) // digits, and no more than an amount has
+				minor, _ := strconv.ParseInt(cell, 10, 64) // validated above
 				r.doubts = []wire.Doubt{{Kind: wire.QuestionAmounts, Column: name, Cell: cell, Line: r.line,
 					Ways: []wire.ImportChoice{{Means: wire.AmountsMajor, Value: wire.Money(major, in.String())}, {Means: wire.AmountsMinor, Value: wire.Money(minor, in.String())}}}}
 			}
@@ -97,7 +96,7 @@ func (r *row) noteUnit() {
 	}
 }
 
-// agrees refuses an order whose later rows say something else than its first: the list may have a total or a code for each line.
+// agrees rejects an order whose rows disagree, since the file may have per-line totals or codes.
 func (r *row) agrees(o *Order) {
 	for i, what := range [...]field{total, discount, refunded, code, status} {
 		switch cell := r.get(what); {
@@ -109,7 +108,6 @@ func (r *row) agrees(o *Order) {
 	}
 }
 
-// listNotes say what a list does not, and what of it nobody has looked at.
 func (f *File) listNotes() (notes []string) {
 	if !f.has(status) {
 		notes = append(notes, "the file has no status: its orders count as paid")

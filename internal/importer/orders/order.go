@@ -12,49 +12,49 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Order is one order of a file. Money is in the smallest unit of Currency. Jobs keep it as JSON: fields are only added.
+// Order is a parsed order, with amounts in minor units. Jobs persist it as JSON, so fields may only
+// be added.
 type Order struct {
-	Line     int         `json:"line"` // of the file, on which it begins
+	Line     int         `json:"line"` // first line in the file
 	Number   string      `json:"source_id"`
 	Placed   wire.Time   `json:"created_at,omitzero"`
 	Status   string      `json:"status,omitempty"`
 	Customer wire.Person `json:"customer,omitzero"`
 	Currency string      `json:"currency,omitempty"`
-	// Amount is what it cost before Discount, and before the Codes that are cards.
+	// Amount is the total before Discount and card payments.
 	Amount   int64 `json:"amount"`
 	Discount int64 `json:"discount_amount,omitempty"`
-	// Refunded is the money that the customer has got back. The files do not say for which goods.
+	// Refunded is the amount refunded. Files do not attribute it to items.
 	Refunded int64 `json:"refunded_amount,omitempty"`
-	// Unclear: the file does not say what is left to refund.
+	// Unclear is set if the refundable amount is unknown.
 	Unclear bool             `json:"unclear,omitempty"`
 	Items   []wire.OrderItem `json:"items,omitempty"`
 	Codes   []Code           `json:"vouchers,omitempty"`
 	// TooLong reports that the order exceeds coupon.OrderItemsMax lines, so Items is empty.
 	TooLong bool `json:"too_long,omitempty"`
-	// Bad says why the order cannot be read.
+	// Bad is the parse error, if any.
 	Bad string `json:"bad,omitempty"`
 
 	lineSum int64     // of all lines, even if TooLong
-	said    [5]string // cells of its first row, for agrees
+	said    [5]string // for row.agrees
 }
 
-// Code is what was redeemed on an order.
+// Code is a code redeemed on an order.
 type Code struct {
 	Code string `json:"code"`
 	Took int64  `json:"amount,omitempty"`
-	// Card: Took was paid, and is no part of the order's Discount.
+	// Card marks Code.Took as a payment rather than part of Discount.
 	Card   bool  `json:"card,omitempty"`
 	Points int64 `json:"points,omitempty"`
 }
 
-// fail keeps the first reason.
+// fail records only the first error.
 func (o *Order) fail(line int, why string) {
 	if o.Bad == "" {
 		o.Bad = fmt.Sprintf("line %d: %s", line, why)
 	}
 }
 
-// wrong refuses an order for a cell.
 func (r *row) wrong(o *Order, what field, cell, why string) {
 	name := string(what)
 	if r.has(what) {
@@ -67,7 +67,7 @@ func (r *row) wrong(o *Order, what field, cell, why string) {
 	o.fail(r.line, fmt.Sprintf("%s is %q%s", name, cell, why))
 }
 
-// begin reads the first row of an order. False: it never was one.
+// begin reads an order's first row and returns false if it is not an order.
 func (r *row) begin(o *Order) bool {
 	is, known := r.state()
 	switch {
@@ -101,7 +101,7 @@ func (r *row) begin(o *Order) bool {
 	return true
 }
 
-// state is what the status of a row means. A list may have none, or yes and no under Paid.
+// state parses the status. Generic files may omit it or use a boolean "Paid" column.
 func (r *row) state() (s state, known bool) {
 	cell := r.get(status)
 	paid, said := spelling.YesNo(cell)
@@ -118,7 +118,7 @@ func (r *row) state() (s state, known bool) {
 
 func (r *row) currency() string { return cmp.Or(wire.CurrencyOf(r.get(currency)), r.options.Currency) }
 
-// customer is the strongest name that the row has (H3).
+// customer returns the row's strongest identifier (H3).
 func (r *row) customer() wire.Person {
 	address := headers.Plain("email", r.get(email))
 	switch {
@@ -132,7 +132,6 @@ func (r *row) customer() wire.Person {
 	return wire.Person{}
 }
 
-// readMoney reads what the order cost, what its codes took, and what has gone back.
 func (r *row) readMoney(o *Order, is state) {
 	o.Discount = r.money(o, discount, r.get(discount))
 	r.readCodes(o)
@@ -145,7 +144,7 @@ func (r *row) readMoney(o *Order, is state) {
 			discounts += c.Took
 		}
 	}
-	o.Discount = max(o.Discount, discounts) // each was rounded by itself
+	o.Discount = max(o.Discount, discounts) // rounded independently
 	if !r.has(total) {
 		o.Amount = max(r.money(o, gross, r.get(gross)), o.Discount+cards)
 	} else if o.Amount = r.money(o, total, r.get(total)) + o.Discount + cards; r.get(total) == "" {

@@ -14,28 +14,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Options say what a file does not.
+// Options supplies settings that a file omits.
 type Options struct {
-	Currency string         // of amounts without one
-	Zone     *time.Location // of times without one
-	Dates    string         // wire.DatesDMY or wire.DatesMDY; "" where the file tells
-	// Amounts and Meanings are what was answered about a list that no known system has written.
+	Currency string         // default currency
+	Zone     *time.Location // default time zone
+	Dates    string         // wire.DatesDMY, wire.DatesMDY, or empty to detect
+	// Amounts and Meanings come from the mapping and answers.
 	Amounts  string
 	Meanings []wire.ColumnMeaning
 	Generic  bool // do not detect export formats
 	SumLines bool // in a file without totals, an order's amount is the sum of its lines
 }
 
-// File is a list whose columns are known.
+// File is an order file with resolved columns.
 type File struct {
 	open    func() (*spreadsheet.Table, error)
 	options Options
 	format  *format
 	header  []string
 	places  map[field][]int
-	// witness is a date that tells which number is the month; "" for none.
+	// witness is an unambiguous date that fixes the field order, if any.
 	witness string
-	// unitTold says that a list has told in which unit its money is. Until then unitOpen asks for it, if that matters.
+	// unitTold is set once the amount unit is known. Until then unitOpen holds any ambiguity error.
 	unitTold    bool
 	unitOpen    string
 	rollbacks   rollbacks
@@ -44,15 +44,16 @@ type File struct {
 	doubts      []wire.Doubt
 }
 
-// IsHeader reports the header of a file that Open reads.
+// IsHeader reports whether cells is a supported header.
 func IsHeader(cells []string) bool { return formatOf(cells) != nil || lacks(listPlaces(cells)) == nil }
 
 func refuse(format string, args ...any) error {
 	return &spreadsheet.FileError{Message: fmt.Sprintf(format, args...)}
 }
 
-// Open finds out who wrote a file, and reads it once for what no row tells alone. open begins the file anew each time. A file
-// that cannot be read is a *spreadsheet.FileError; where an answer would settle that, Doubts of the file says so.
+// Open detects the format and analyzes the file in one pass. Each call to open must start from the
+// beginning. Invalid input yields a *spreadsheet.FileError; File.Doubts lists any questions that
+// would resolve it.
 func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 	t, err := open()
 	if err != nil {
@@ -70,7 +71,6 @@ func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 	return f, f.study()
 }
 
-// beExport reads the header of a file whose format is known.
 func (f *File) beExport() error {
 	if f.format.utc {
 		f.options.Zone = time.UTC
@@ -84,7 +84,7 @@ func (f *File) has(some ...field) bool {
 	return slices.ContainsFunc(some, func(what field) bool { return len(f.places[what]) > 0 })
 }
 
-// checkHeader refuses a file without which no order would count for anybody, or each would be of today.
+// checkHeader requires the columns that identify and date each order and its customer.
 func (f *File) checkHeader() error {
 	for _, what := range [...]field{number, placed, status, object} {
 		if names := f.format.columns[what]; len(names) > 0 && !f.has(what) {
@@ -101,14 +101,13 @@ func (f *File) checkHeader() error {
 		"be matched. For redemptions, include it in the export. For orders, use `scrip history import --customers`", f.format.title)
 }
 
-// row is the cells of one line.
 type row struct {
 	*File
 	cells []string
 	line  int
 }
 
-// get returns the first cell of a field that has something in it.
+// get returns the field's first non-empty cell.
 func (r *row) get(what field) string {
 	for _, at := range r.places[what] {
 		if cell := r.cell(at); cell != "" {
@@ -122,14 +121,14 @@ func (r *row) cell(at int) string {
 	if at >= len(r.cells) {
 		return ""
 	}
-	cell := strings.Clone(strings.TrimSpace(headers.Cell(r.cells[at]))) // the cells are lent
-	if cell == "NULL" || cell == `\N` {                                 // as databases write nothing
+	cell := strings.Clone(strings.TrimSpace(headers.Cell(r.cells[at]))) // the reader reuses cells
+	if cell == "NULL" || cell == `\N` {                                 // SQL null
 		return ""
 	}
 	return cell
 }
 
-// eachRow hands out the rows, or what is wrong with one. It returns how the file was read.
+// eachRow visits each row or row error and returns the reader's notes.
 func (f *File) eachRow(yield func(*row, *spreadsheet.RowError) error) (notes []string, err error) {
 	t, err := f.open()
 	if err != nil {
@@ -153,7 +152,7 @@ func (f *File) eachRow(yield func(*row, *spreadsheet.RowError) error) (notes []s
 	}
 }
 
-// study finds out which number of a date is the month, in which unit money is, and what was rolled back.
+// study infers the date order and amount unit, and collects rollbacks.
 func (f *File) study() error {
 	f.witness = witnesses[f.options.Dates]
 	unclear := ""
@@ -186,9 +185,9 @@ func (f *File) study() error {
 	return err
 }
 
-// Each hands out the orders of the file, once. One is the receiver's.
+// Each visits the orders, which yield may retain. Call it only once.
 func (f *File) Each(yield func(*Order) error) error {
-	var o *Order // its rows stand together
+	var o *Order // an order's rows are adjacent
 	var left, nobodys int
 	flush := func() error {
 		if o == nil {
@@ -259,7 +258,7 @@ func (f *File) counted(left, nobodys int) []string {
 	return notes
 }
 
-// Doubts are what Open has refused the file for, and somebody can answer.
+// Doubts returns the ambiguities for which Open rejected the file.
 func (f *File) Doubts() []wire.Doubt {
 	if f == nil {
 		return nil
@@ -267,10 +266,10 @@ func (f *File) Doubts() []wire.Doubt {
 	return f.doubts
 }
 
-// Notes say how the file was read, after Each.
+// Notes describes how the file was read. Call it after Each.
 func (f *File) Notes() []string { return f.notes }
 
-// Columns says what each column that is read means, in the order of the file.
+// Columns returns the mapped columns in file order.
 func (f *File) Columns() (out []wire.ImportColumn) {
 	fields := map[int]field{}
 	for what, places := range f.places {

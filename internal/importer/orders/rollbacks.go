@@ -7,10 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Voucherify writes a rollback as a row of its own, which does not name its redemption. So each undoes one earlier
-// redemption of the same code, by the same customer, of the same credits: whichever it was, the same is counted.
+// Voucherify's rollback rows do not reference their redemption. Each cancels one earlier redemption
+// with the same code, customer and credits; which one does not affect totals.
 
-// rollbacksMax bounds what is remembered, at some 200 bytes each.
+// rollbacksMax bounds memory, at about 200 bytes each.
 const rollbacksMax = 500_000
 
 type rollbacks struct {
@@ -27,7 +27,6 @@ func (r *row) rolledBack() rolledBack {
 
 func (r *row) isRollback() bool { return strings.Contains(r.get(object), "rollback") }
 
-// note remembers a row that is a rollback.
 func (b *rollbacks) note(r *row) error {
 	if is, _ := r.format.stateOf(r.get(status)); !r.isRollback() || is.status == "" || r.get(code) == "" {
 		return nil
@@ -49,7 +48,7 @@ func (b *rollbacks) note(r *row) error {
 	return nil
 }
 
-// undoes reports a rollback, and a redemption for which there is one. That is used up then.
+// undoes reports whether r is a rollback or is canceled by one, which it consumes.
 func (b *rollbacks) undoes(r *row) bool {
 	if r.isRollback() {
 		return true

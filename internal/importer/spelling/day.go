@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// SheetTime reads a moment that stands there as a spreadsheet counts: the days since the end of 1899, and behind
-// the point the part of one that has passed. A whole number is a day, without a time. ok is false for any other text,
-// for days of other centuries, and where the time was rounded to seconds that nobody wrote.
+// SheetTime parses a spreadsheet serial date: days since 1899-12-30, with the time as a fraction.
+// timed is false for whole days. ok is false outside 2000–2099, or if rounding has distorted the
+// time.
 func SheetTime(text string) (at time.Time, timed, ok bool) {
 	whole, part := text, ""
 	if mark := strings.IndexAny(text, ".,"); mark > 0 {
@@ -25,8 +25,8 @@ func SheetTime(text string) (at time.Time, timed, ok bool) {
 	if part == "" {
 		return at, false, true
 	}
-	fraction, _ := strconv.ParseFloat("0."+part, 64) // digits always go
-	const exact = 5                                  // places in which a day has every second
+	fraction, _ := strconv.ParseFloat("0."+part, 64) // validated above
+	const exact = 5                                  // decimals needed to resolve seconds
 	passed := time.Duration(fraction * float64(24*time.Hour)).Round(time.Millisecond)
 	if len(part) < exact && passed%time.Minute != 0 {
 		return at, false, false

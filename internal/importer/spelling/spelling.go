@@ -6,11 +6,10 @@ import (
 	"unicode/utf8"
 )
 
-// Digits are those that programs write.
+// Digits are the ASCII digits.
 const Digits = "0123456789"
 
-// ASCII writes figures, and letters and signs as wide as a Chinese one, as a program does: １２．５０ and
-// ١٢٫٥٠ are 12.50.
+// ASCII normalizes digits and fullwidth characters: １２．５０ and ١٢٫٥٠ become 12.50.
 func ASCII(text string) string {
 	for i := range len(text) {
 		if text[i] >= utf8.RuneSelf {
@@ -24,18 +23,18 @@ func asciiSign(c rune) rune {
 	switch {
 	case c < utf8.RuneSelf:
 		return c
-	case c >= '！' && c <= '～': // of the width of a Chinese sign
+	case c >= '！' && c <= '～': // fullwidth forms
 		return c - '！' + '!'
 	case c == '٫':
 		return '.'
-	case c == '٬': // between thousands
+	case c == '٬': // thousands separator
 		return '’'
 	case c == '٪':
 		return '%'
 	case !unicode.IsDigit(c):
 		return c
 	}
-	for _, r := range unicode.Nd.R16 { // each begins with a zero
+	for _, r := range unicode.Nd.R16 { // each range starts at zero
 		if c >= rune(r.Lo) && c <= rune(r.Hi) {
 			return '0' + (c-rune(r.Lo))%10
 		}
@@ -43,13 +42,13 @@ func asciiSign(c rune) rune {
 	return c
 }
 
-// yes and no are what people and spreadsheets write for them.
+// Localized boolean words.
 const (
 	yes = " true yes y t 1 on x ja wahr oui vrai sí si sì verdadero sim vero tak prawda ano evet doğru igen igaz "
 	no  = " false no n f 0 off nein falsch non faux falso não nie fałsz nee ne hayır yanlış nem hamis "
 )
 
-// Whole cuts the .0 which programs write behind whole numbers: 31.0 is 31. Other text stays as it is.
+// Whole strips ".0" from an integer and leaves other text unchanged.
 func Whole(text string) string {
 	number, ok := strings.CutSuffix(text, ".0")
 	if !ok || number == "" || strings.Trim(number, Digits) != "" {
@@ -58,7 +57,7 @@ func Whole(text string) string {
 	return number
 }
 
-// YesNo reads yes and no. ok is false for any other text.
+// YesNo parses a localized boolean.
 func YesNo(cell string) (flag, ok bool) {
 	word := strings.ToLower(Whole(strings.TrimSpace(ASCII(cell))))
 	if word == "" || strings.Contains(word, " ") {
@@ -68,7 +67,7 @@ func YesNo(cell string) (flag, ok bool) {
 	return flag, flag || strings.Contains(no, " "+word+" ")
 }
 
-// Fold folds a name for matching: letters, digits and nothing else, without case.
+// Fold lowercases s and keeps only letters, digits and combining marks.
 func Fold(s string) string {
 	return strings.Map(func(c rune) rune {
 		if unicode.IsLetter(c) || unicode.IsDigit(c) || unicode.IsMark(c) {

@@ -10,12 +10,10 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
-// Older programs write one byte for a character, and do not say which table it is from: the byte that
-// is ø in one is ř in another. So the text is tried with each table, and the one wins in which the
-// letters are most like those of a language.
+// Single-byte encodings are unlabeled. Detection decodes the text with each code page and picks the
+// one whose letter frequencies best match a language.
 
-// codePages are tried in this order; the first is taken where others fit no better. Extra is the
-// cost of one that few programs write.
+// codePages lists the candidates; the first wins a tie. extra penalizes rare ones.
 var codePages = []struct {
 	name  string
 	is    *charmap.Charmap
@@ -36,7 +34,7 @@ var codePages = []struct {
 	{"code page 866 (MS-DOS)", charmap.CodePage866, 8},
 }
 
-// languages are the letters beyond a to z of each, the most frequent first.
+// languages lists each language's non-ASCII letters, most frequent first.
 var languages = []string{
 	"üöäßé",             // German
 	"éàèêïôçîâëûüœù",    // French
@@ -62,35 +60,35 @@ var languages = []string{
 	"āīēšūņļžčģķ", // Latvian
 }
 
-// What a character costs that no letter of the language is, in bits as a rank has them.
+// Character costs, in bits.
 const (
-	costSecond  = 2  // a letter of the second language of a text, beside its cost there
-	costForeign = 6  // and of a third one
-	costUnknown = 14 // a letter of none
+	costSecond  = 2  // added for a letter of the second language
+	costForeign = 6  // added for any further language
+	costUnknown = 14 // letter of no known language
 	costSign    = 8  // €, a dash or a quotation mark
 	costOrdinal = 4  // 1º
 	costOther   = 16 // ³ or ¬
-	costTouch   = 6  // and it touches a letter, or a letter touches a digit
-	costCase    = 10 // a capital after a small letter
+	costTouch   = 6  // symbol next to a letter, or letter next to a digit
+	costCase    = 10 // uppercase after lowercase
 	costScript  = 12 // Latin and other letters in one word
-	costHarsh   = 3  // a consonant without a vowel beside it
-	costNever   = 10 // letters that no language has beside each other
-	costPrice   = 1  // € beside a number: of all tables, those of Windows alone have it
+	costHarsh   = 3  // consonant with no adjacent vowel
+	costNever   = 10 // impossible letter pair
+	costPrice   = 1  // standalone €, which suggests a Windows code page
 
-	// A text of so many letters costs no more for each, if the table is right.
+	// Maximum average cost per letter, applied from lettersMin letters.
 	costMost   = 8
 	lettersMin = 12
-	// Where Windows-1250 and -1252 differ by less, a code may have been written in either.
+	// Windows-1250 and -1252 are ambiguous within this margin.
 	costUnsure = 4
-	// Where a letter costs more, it may have been written in any, or in none: so do some letters of Japanese.
+	// Above this average, any code page may be right, or none (as for Japanese).
 	costDoubted = 5
 	doubtedMin  = 5 // letters
 )
 
-// triples counts characters above ASCII with what stands before and after them.
+// triples counts non-ASCII bytes with their neighbors.
 type triples map[[3]byte]int
 
-// triplesMax bounds the kinds that are counted. A text of a language has some hundreds.
+// triplesMax bounds distinct entries. Natural text has a few hundred.
 const triplesMax = 1 << 16
 
 func (t triples) add(text []byte) {
@@ -110,7 +108,7 @@ func (t triples) add(text []byte) {
 	}
 }
 
-// best returns the table in which the text costs least. It is not ok where that one does not fit either.
+// best returns the cheapest code page and whether it is plausible.
 func (t triples) best() (found textEncoding, ok bool) {
 	least, doubted, costs := -1, false, map[encoding.Encoding]int{}
 	for _, page := range codePages {
@@ -133,7 +131,7 @@ func (t triples) best() (found textEncoding, ok bool) {
 	return found, ok
 }
 
-// unsure returns what a text is in another table that fits as well; "" where it is the same, or none does.
+// unsure returns a different, equally plausible decoding of text, or "".
 func (e *textEncoding) unsure(text string) string {
 	if len(e.others) == 0 || isASCII(text) {
 		return ""
@@ -154,8 +152,8 @@ func isASCII(text string) bool {
 	return !strings.ContainsFunc(text, func(c rune) bool { return c > unicode.MaxASCII })
 }
 
-// cost reads the text with one table, in the two languages that suit it best. It returns what of that is
-// for signs, and how many characters were none.
+// cost scores page under its two best languages. It returns the total, the share due to symbols,
+// and the count of other characters.
 func (t triples) cost(page *charmap.Charmap) (cost, signs, letters int) {
 	shared, seen := 0, map[rune]int{}
 	for key, n := range t {
@@ -170,7 +168,7 @@ func (t triples) cost(page *charmap.Charmap) (cost, signs, letters int) {
 			signs += n * beside
 		}
 	}
-	costs := make([][]int, len(languages)) // of each letter that was seen, in the order of its map
+	costs := make([][]int, len(languages)) // by language, then letter
 	var counts []int
 	for c, n := range seen {
 		counts = append(counts, n)
@@ -200,10 +198,10 @@ func (t triples) cost(page *charmap.Charmap) (cost, signs, letters int) {
 	return shared + least, signs, letters
 }
 
-// isLetter leaves out ª and º, which stand beside numbers.
+// isLetter excludes the ordinal indicators ª and º.
 func isLetter(c rune) bool { return unicode.IsLetter(c) && c != 'ª' && c != 'º' }
 
-// costOfRank is what a letter costs in its language: about the bits that its share makes.
+// costOfRank approximates a letter's information content in bits.
 func costOfRank(language string, letter rune) int {
 	at := strings.IndexRune(language, letter)
 	if at < 0 {
@@ -212,7 +210,7 @@ func costOfRank(language string, letter rune) int {
 	return 2 + bits.Len(uint(utf8.RuneCountInString(language[:at])))
 }
 
-// costBeside is for what no language has, whatever its letters are.
+// costBeside returns the language-independent cost of c's context.
 func costBeside(before, c, after rune) int {
 	touches := isLetter(before) || isLetter(after)
 	switch {
@@ -252,15 +250,14 @@ func costBeside(before, c, after rune) int {
 	return cost
 }
 
-// neverBefore reports letters that stand in one table where another has a frequent letter, and are known by
-// what follows.
+// neverBefore recognizes letter pairs that indicate a wrong code page.
 func neverBefore(c, after rune) bool {
 	switch c {
 	case 'œ':
 		return !strings.ContainsRune("uids", after)
 	case 'ñ':
 		return !isVowel(after)
-	case 'ń', 'ś', 'ź': // there an i stands between
+	case 'ń', 'ś', 'ź': // Polish writes these with an i before vowels
 		return isVowel(after)
 	case 'ă', 'ő':
 		return after == 'o' || after == 'e'

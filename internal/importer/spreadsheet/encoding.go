@@ -11,15 +11,13 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// textEncoding is how the characters of a file are written.
 type textEncoding struct {
 	name   string              // "" for UTF-8, which needs no note
-	skip   int64               // the mark at the start
+	skip   int64               // BOM length
 	from   encoding.Encoding   // nil for UTF-8
-	others []encoding.Encoding // that fit nearly as well
+	others []encoding.Encoding // plausible alternatives
 }
 
-// reader reads the text from its start, as UTF-8.
 func (e *textEncoding) reader(file io.ReaderAt, size int64) io.Reader {
 	raw := io.NewSectionReader(file, e.skip, size-e.skip)
 	if e.from == nil {
@@ -28,7 +26,7 @@ func (e *textEncoding) reader(file io.ReaderAt, size int64) io.Reader {
 	return transform.NewReader(raw, e.from.NewDecoder())
 }
 
-// marks begin a text and say how it is written. The longer ones come first.
+// marks is ordered longest first.
 var marks = []struct {
 	begin string
 	is    textEncoding
@@ -38,7 +36,7 @@ var marks = []struct {
 	{"\xfe\xff", textEncoding{name: "UTF-16", from: unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)}},
 }
 
-// UTF8 returns a text as UTF-8 in whatever encoding it was saved. One that is UTF-8 is returned as it is.
+// UTF8 detects the encoding of text and converts it. UTF-8 input is returned unchanged.
 func UTF8(text []byte) ([]byte, error) {
 	file, size := bytes.NewReader(text), int64(len(text))
 	e, err := encodingOf(file, size, text[:min(len(text), headBytes)])
@@ -66,8 +64,7 @@ func encodingOf(file io.ReaderAt, size int64, head []byte) (*textEncoding, error
 	return encodingOfAll(file, size)
 }
 
-// zeros tells UTF-16 without a mark: of each separator, digit and Latin letter one byte is zero, and
-// always on the same side. No other text has zeros.
+// zeros detects BOM-less UTF-16 by zero bytes at only even or only odd offsets.
 func zeros(head []byte) (little, big bool) {
 	var at [2]int
 	for i, c := range head {
@@ -75,12 +72,12 @@ func zeros(head []byte) (little, big bool) {
 			at[i%2]++
 		}
 	}
-	const enough = 8 // of so many bytes one is zero, where most of the text is in another script
+	const enough = 8 // 1 byte in 8 allows for mostly non-Latin text
 	return at[0] == 0 && at[1]*enough > len(head), at[1] == 0 && at[0]*enough > len(head)
 }
 
-// encodingOfAll reads the file through. Where it is not UTF-8, it is in an older encoding, found from
-// all that it has. A few broken characters in UTF-8 cost their rows only.
+// encodingOfAll scans the file to choose UTF-8 or a code page. A few invalid UTF-8 bytes reject
+// only their rows.
 func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
 	in := io.NewSectionReader(file, 0, size)
 	buf := make([]byte, 0, 256<<10)
@@ -107,8 +104,8 @@ func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
 	return &found, nil
 }
 
-// characters counts those above ASCII in UTF-8, and bytes that are part of none. Of the last one a
-// rest may be missing.
+// characters counts multibyte runes (all runes if text is valid), invalid bytes, and bytes of a
+// trailing partial rune.
 func characters(text []byte, last bool) (good, bad, rest int) {
 	if utf8.Valid(text) {
 		for _, b := range text {

@@ -9,22 +9,20 @@ import (
 	"time"
 )
 
-// cellFormat is how a sheet shows a number, as far as it changes what somebody reads: dates are
-// numbers with a format, and so are 10 %, 00123, 12.50 € and GC-0012. Marks between thousands are left
-// out, and nothing is rounded.
+// cellFormat holds the parts of a number format that affect meaning, as in dates, 10 %, 00123,
+// 12.50 € and GC-0012. Grouping and rounding are ignored.
 type cellFormat struct {
 	date, clock, elapsed, percent bool
 
-	digits   int // at least so many before the point
-	decimals int // and after it
+	digits   int // minimum integer digits
+	decimals int // minimum fraction digits
 	before   string
 	after    string
-	mask     bool   // something stands between the digits
-	places   string // of digits, with that
+	mask     bool   // has literals between digits
+	places   string // digit placeholders and those literals
 }
 
-// numberFormats are those without a text in the workbook. The signs of money of some depend on the
-// country, and are left out.
+// numberFormat returns a built-in format, without locale-dependent currency symbols.
 func numberFormat(id int) string {
 	switch {
 	case id == 1:
@@ -67,7 +65,7 @@ func (w *workbook) readFormats(name string) error {
 	})
 }
 
-// parseFormat reads the first part of a format, which is for numbers above zero.
+// parseFormat parses only the first section, for positive numbers.
 func parseFormat(code string) (f cellFormat) {
 	if len(code) >= len("General") && strings.EqualFold(code[:len("General")], "General") {
 		return f
@@ -88,8 +86,8 @@ func parseFormat(code string) (f cellFormat) {
 type formatParser struct {
 	f       cellFormat
 	rest    []rune
-	literal string // since the last place of a digit
-	digits  bool   // there was one
+	literal string // since the last digit placeholder
+	digits  bool   // saw a digit placeholder
 	point   bool
 }
 
@@ -99,7 +97,7 @@ func (p *formatParser) take() rune {
 	return c
 }
 
-// until takes what comes before a character, and that one.
+// until consumes through end and returns the text before it.
 func (p *formatParser) until(end rune) string {
 	n := slices.Index(p.rest, end)
 	if n < 0 {
@@ -110,7 +108,6 @@ func (p *formatParser) until(end rune) string {
 	return text
 }
 
-// literalOf reads what is no place of a digit or a date.
 func (p *formatParser) literalOf(c rune) bool {
 	switch c {
 	case '"':
@@ -119,11 +116,11 @@ func (p *formatParser) literalOf(c rune) bool {
 		if len(p.rest) > 0 {
 			p.literal += string(p.take())
 		}
-	case '_', '*': // room as wide as the next character, or filled with it
+	case '_', '*': // padding or fill character
 		if len(p.rest) > 0 {
 			p.take()
 		}
-	case '[': // a sign of money with a country, a colour, or hours beyond a day
+	case '[': // currency and locale, color, or elapsed time
 		inside := p.until(']')
 		if sign, ok := strings.CutPrefix(inside, "$"); ok {
 			sign, _, _ = strings.Cut(sign, "-")
@@ -177,11 +174,11 @@ func (p *formatParser) placeOf(c rune) bool {
 }
 
 const (
-	digitsMax = 15 // of a number in a spreadsheet; zeros stand in place of the others
+	digitsMax = 15 // spreadsheet precision; further digits become zeros
 	daysMax   = 2_958_466
 )
 
-// number writes a number as the format shows it, or says what is wrong with it.
+// number formats value, or returns why it is invalid.
 func (f *cellFormat) number(value string, days int) (text, bad string) {
 	if *f == (cellFormat{}) && len(value) <= digitsMax && strings.Trim(value, "0123456789") == "" {
 		return value, ""
@@ -200,7 +197,7 @@ func (f *cellFormat) number(value string, days int) (text, bad string) {
 	if f.percent {
 		x *= 100
 	}
-	x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'g', digitsMax, 64), 64) // it was written by that
+	x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'g', digitsMax, 64), 64) // cannot fail
 	text = strconv.FormatFloat(math.Abs(x), 'f', -1, 64)
 	whole, rest, _ := strings.Cut(text, ".")
 	whole = f.masked(strings.Repeat("0", max(f.digits-len(whole), 0)) + whole)
@@ -217,7 +214,7 @@ func (f *cellFormat) number(value string, days int) (text, bad string) {
 	return text + f.after, ""
 }
 
-// masked puts digits into their places, the last one first.
+// masked fills the placeholders from right to left.
 func (f *cellFormat) masked(digits string) string {
 	if !f.mask {
 		return digits
@@ -233,7 +230,7 @@ func (f *cellFormat) masked(digits string) string {
 	return digits + out
 }
 
-// time writes days since the end of 1899. It has no zone, since a sheet has none.
+// time formats a serial date. Sheets have no time zone.
 func (f *cellFormat) time(x float64, days int) string {
 	millis := int64(math.Round(x * 86_400_000))
 	if f.elapsed || !f.date && millis < 86_400_000 {
@@ -241,10 +238,10 @@ func (f *cellFormat) time(x float64, days int) string {
 		return fmt.Sprintf("%02d:%02d:%02d", seconds/3600, seconds/60%60, seconds%60)
 	}
 	if x < 60 && days == 0 {
-		millis += 86_400_000 // a spreadsheet has a 29 February 1900
+		millis += 86_400_000 // Excel treats 1900 as a leap year
 	}
 	at := time.UnixMilli(time.Date(1899, 12, 30+days, 0, 0, 0, 0, time.UTC).UnixMilli() + millis).UTC()
-	if millis%86_400_000 == 0 && !f.clock { // else midnight is shown, and meant
+	if millis%86_400_000 == 0 && !f.clock { // otherwise midnight is explicit
 		return at.Format(time.DateOnly)
 	}
 	return at.Format("2006-01-02T15:04:05.999")

@@ -5,12 +5,12 @@ import (
 	"strings"
 )
 
-// headBytes are enough to see what a file is.
+// headBytes is enough to detect the file type.
 const headBytes = 4 << 10
 
 const saveAs = ": open it in a spreadsheet and save it as .xlsx or CSV UTF-8"
 
-// otherKinds are files that are no text, by their first bytes.
+// otherKinds lists signatures of unsupported binary files.
 var otherKinds = []struct{ begin, is string }{
 	{"PK\x05\x06", "this is an empty ZIP archive"},
 	{"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "this is an old Excel workbook (.xls), or one with a password" + saveAs},
@@ -35,7 +35,7 @@ func otherKind(head []byte) string {
 	return ""
 }
 
-// otherTexts are texts that are no table, by what they begin with, in small letters.
+// otherTexts lists lowercase prefixes of unsupported text files.
 var otherTexts = []struct{ begin, is string }{
 	{"<!doctype html", "this is a web page (HTML), despite its file name" + saveAs},
 	{"<html", "this is a web page (HTML), despite its file name" + saveAs},

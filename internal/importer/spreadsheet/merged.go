@@ -13,17 +13,17 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
-// A cell that is merged over several rows stands in the first of them, and people read it in all. A sheet says so behind its last row.
+// A vertically merged cell is stored in its first row but applies to all. Merges are listed after
+// the last row.
 
-// merged is such a cell.
 type merged struct {
 	column, first, last int
-	text, bad           string // of the first row
+	text, bad           string // from the first row
 }
 
 var mergedCell = regexp.MustCompile(`^(?:\w+:)?mergeCell\s[^>]*?\bref\s*=\s*["']([A-Z]{1,3})([0-9]{1,7}):[A-Z]{1,3}([0-9]{1,7})["']`)
 
-// readMerged finds the cells that are merged over rows below the header. It passes over the rows without reading them.
+// readMerged scans for vertical merges below the header without parsing rows.
 func (s *sheet) readMerged(header int) error {
 	packed, err := s.book.parts[s.part.part].Open()
 	if err != nil {
@@ -40,7 +40,7 @@ func (s *sheet) readMerged(header int) error {
 			continue
 		}
 		var m merged
-		m.column, _ = columnOf(string(found[1])) // it has letters, and the rows have seven digits at most
+		m.column, _ = columnOf(string(found[1])) // validated by the pattern
 		m.first, _ = strconv.Atoi(string(found[2]))
 		m.last, _ = strconv.Atoi(string(found[3]))
 		if m.first <= header || m.last <= m.first || m.column >= csvrows.ColumnsMax {
@@ -58,7 +58,7 @@ func (s *sheet) readMerged(header int) error {
 	return packed.Close()
 }
 
-// fillMerged gives the row what is merged over it, if something stands in it. What is wrong with such a cell is so in each row (T2).
+// fillMerged copies merged values and their errors (T2) into a non-empty row.
 func (s *sheet) fillMerged() {
 	s.over = slices.DeleteFunc(s.over, func(m merged) bool { return m.last < s.line })
 	has := filled(s.cells) > 0
@@ -79,7 +79,7 @@ func (s *sheet) fillMerged() {
 	for ; len(s.merged) > 0 && s.merged[0].first <= s.line; s.merged = s.merged[1:] {
 		m := s.merged[0]
 		if m.first < s.line || slices.ContainsFunc(s.over, func(o merged) bool { return o.column == m.column }) {
-			continue // its row is empty, or two overlap, which no spreadsheet writes
+			continue // empty first row, or invalid overlap
 		}
 		if m.column < len(s.cells) {
 			m.text = s.cells[m.column]

@@ -10,23 +10,22 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
-// sheet reads the rows of one sheet.
 type sheet struct {
 	*partReader
 
 	book  *workbook
 	part  *sheetPart
 	line  int
-	key   int // the column that tells the rows apart; -1 while nobody has named one
+	key   int // key column, or -1
 	cells []string
 	bytes int
-	hid   int    // rows with something in them that the sheet does not show
-	bad   string // what is wrong with this row; the first thing only
+	hid   int    // non-empty hidden rows
+	bad   string // the row's first error
 
-	badColumns []int    // of all cells of this row that are wrong
-	header     int      // its line, until the merged cells below it are known; else 0
-	merged     []merged // that begin below this row, in their order
-	over       []merged // this row
+	badColumns []int    // the row's invalid cells
+	header     int      // header line until merges are loaded, then 0
+	merged     []merged // upcoming merges, in row order
+	over       []merged // merges covering this row
 }
 
 func (w *workbook) rows(part *sheetPart) (*sheet, error) {
@@ -34,13 +33,13 @@ func (w *workbook) rows(part *sheetPart) (*sheet, error) {
 	return &sheet{partReader: in, book: w, part: part, key: -1}, err
 }
 
-// Line returns the number of the row.
+// Line returns the row number.
 func (s *sheet) Line() int { return s.line }
 
-// Key is for the code of a RowError.
+// Key selects the column for RowError.Code.
 func (s *sheet) Key(column int) { s.key = column }
 
-// Read returns the next row that the sheet has, also an empty one.
+// Read returns the next row, even if empty.
 func (s *sheet) Read() ([]string, error) {
 	if header := s.header; header > 0 {
 		s.header = 0
@@ -109,7 +108,7 @@ func (s *sheet) row(start *node) ([]string, error) {
 	}
 }
 
-// cell reads an element of a row into its column, which is at unless it has a name.
+// cell reads a cell into its referenced column, which defaults to at.
 func (s *sheet) cell(start *node, at int) (column int, err error) {
 	kind, name, style, element := start.attr("t"), start.attr("r"), start.attr("s"), string(start.name)
 	if name != "" {
@@ -148,7 +147,7 @@ func (s *sheet) cell(start *node, at int) (column int, err error) {
 	return at, nil
 }
 
-// value reads to the end of a cell. What it holds stands in v, or as text in is.
+// value consumes a cell and returns its <v> or <is> content.
 func (s *sheet) value(cell string) (value string, formula bool, err error) {
 	var held []byte
 	inside := false
@@ -181,7 +180,7 @@ func (s *sheet) value(cell string) (value string, formula bool, err error) {
 	}
 }
 
-// shown is a value as the sheet shows it, or what is wrong with it.
+// shown returns the displayed text, or why it is invalid.
 func (s *sheet) shown(kind, style, value string) (text, bad string) {
 	switch kind {
 	case "s":
@@ -198,10 +197,9 @@ func (s *sheet) shown(kind, style, value string) (text, bad string) {
 	case "str":
 		return unescape(value), ""
 	}
-	return value, "" // inline text, a date in words, or an error such as #N/A
+	return value, "" // inline string, ISO date, or error such as #N/A
 }
 
-// format is how a cell with a style shows its number.
 func (s *sheet) format(style string) *cellFormat {
 	if i, err := strconv.Atoi(style); err == nil && i >= 0 && i < len(s.book.formats) {
 		return &s.book.formats[i]

@@ -12,45 +12,44 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
-// Options help to read a file. The zero value is for one of which nothing is known.
+// Options configures Open. The zero value is valid.
 type Options struct {
-	// IsHeader reports a row that can be the header, since it has a column that the caller needs.
-	// Without it, or where no row is one, the header is found by its shape.
+	// IsHeader recognizes the header row. If it is nil or matches nothing, the header is inferred
+	// from row shapes.
 	IsHeader func(cells []string) bool
 }
 
-// Table is a file that was opened. It is for one goroutine.
+// Table is an open file. It is not safe for concurrent use.
 type Table struct {
 	rows    source
 	header  []string
 	notes   []string
 	rewrite func(cells []string) []string
-	again   int // rows that repeat the header, so far
-	key     int // the column that tells the rows apart; -1 for none
+	again   int
+	key     int // key column, or -1
 	in      *textEncoding
-	spaced  bool // a blank stands behind each separator
-	full    int  // rows so far with as many cells as the header; -1 once one had fewer
+	spaced  bool // each delimiter is followed by a space
+	full    int  // full-width rows; -1 after a short one
 }
 
-// source is what a kind of file has for its rows.
 type source interface {
 	Read() ([]string, error)
 	Line() int
 	Key(column int)
 }
 
-// RowError concerns one row. Reading goes on after it.
+// RowError affects one row. Reading can continue.
 type RowError = csvrows.Error
 
-// FileError says why a file cannot be read as a table, and what to do.
+// FileError explains why a file is unreadable and how to fix it.
 type FileError struct{ Message string }
 
 func (e *FileError) Error() string { return e.Message }
 
 func refuse(format string, args ...any) error { return &FileError{fmt.Sprintf(format, args...)} }
 
-// Open finds out how a file is written, and reads its header. The error is a *FileError, or the
-// file's. The file is used until the last Read, and is the caller's to close.
+// Open detects the format and reads the header. Errors are *FileError or I/O errors. The caller
+// must keep file open until the last Read.
 func Open(file io.ReaderAt, size int64, o Options) (*Table, error) {
 	head := make([]byte, min(size, headBytes))
 	if _, err := file.ReadAt(head, 0); err != nil && !errors.Is(err, io.EOF) {
@@ -65,14 +64,14 @@ func Open(file io.ReaderAt, size int64, o Options) (*Table, error) {
 	return openText(file, size, head, &o)
 }
 
-// Header returns the names of the columns as they were written. One without a name is "".
+// Header returns the column names as written, with "" for unnamed columns.
 func (t *Table) Header() []string { return t.header }
 
-// Line returns the line, from 1, on which the row that was read last begins.
+// Line returns the 1-based line where the last row began.
 func (t *Table) Line() int { return t.rows.Line() }
 
-// Key names the column that tells the rows apart, counted from 0. With it a RowError has its
-// code, and rows are found that a quote which nobody closed has swallowed.
+// Key sets the zero-based key column, used for RowError.Code and to detect rows swallowed by an
+// unclosed quote.
 func (t *Table) Key(column int) {
 	t.key = column
 	t.rows.Key(column)
@@ -81,7 +80,7 @@ func (t *Table) Key(column int) {
 // Rewrite passes every subsequent row through f. Rows for which f returns nil are skipped.
 func (t *Table) Rewrite(f func(cells []string) []string) { t.rewrite = f }
 
-// Notes says how the file was read, where that is not plain. After the last row it is whole.
+// Notes describes anything unusual about the file. It is complete after the last row.
 func (t *Table) Notes() []string {
 	notes := slices.Clone(t.notes)
 	if t.again > 0 {
@@ -100,16 +99,15 @@ func counted(n int, one, more string) string {
 	return fmt.Sprintf("%d %s", n, more)
 }
 
-// Read returns the next row that has something in it, valid until the next call. It may have fewer
-// cells than the header; it has more only if something stands in them. At the end the error is
-// io.EOF; a *RowError concerns this row alone; any other error is the file's.
+// Read returns the next non-empty row, valid until the next call, or io.EOF. Rows may be shorter
+// than the header, and longer only if extra cells have content. A *RowError affects only that row.
 func (t *Table) Read() ([]string, error) {
 	for {
 		cells, err := t.rows.Read()
 		if err != nil {
 			return nil, err
 		}
-		cells[0] = strings.TrimPrefix(cells[0], mark) // files were put one after the other
+		cells[0] = strings.TrimPrefix(cells[0], mark) // concatenated files
 		n := len(cells)
 		for n > len(t.header) && blank(cells[n-1]) {
 			n--
@@ -139,8 +137,7 @@ func (t *Table) Read() ([]string, error) {
 	}
 }
 
-// unsure refuses a row whose key has a letter that was guessed: nobody could type a code that comes out as
-// ŒWIÊTA for ŚWIĘTA.
+// unsure rejects keys with an ambiguous encoding, such as ŒWIÊTA for ŚWIĘTA.
 func (t *Table) unsure(cells []string) error {
 	if t.in == nil || t.key < 0 || t.key >= len(cells) {
 		return nil
@@ -152,7 +149,7 @@ func (t *Table) unsure(cells []string) error {
 	return nil
 }
 
-// cutOff refuses the last row of a text that ends in the midst of it: of 125.00 there may be 12 left.
+// cutOff rejects a truncated last row, where 125.00 could read as 12.
 func (t *Table) cutOff(cells []string) error {
 	switch in, isText := t.rows.(*csvrows.Reader); {
 	case len(cells) < len(t.header) && t.full > 0 && isText && in.CutOff():
@@ -169,7 +166,6 @@ func (t *Table) cutOff(cells []string) error {
 	return nil
 }
 
-// repeats reports the header in the midst of the rows.
 func (t *Table) repeats(cells []string) bool {
 	if strings.TrimSpace(cells[0]) != strings.TrimSpace(t.header[0]) || len(cells) > len(t.header) {
 		return false
@@ -186,10 +182,9 @@ func (t *Table) repeats(cells []string) bool {
 	return true
 }
 
-// mark is the byte order mark, with which some programs begin a text.
 const mark = "\ufeff"
 
-// blank reports a cell in which nothing can be seen.
+// blank reports whether cell has no visible characters.
 func blank(cell string) bool {
 	if cell == "" || cell[0] > ' ' && cell[0] < unicode.MaxASCII {
 		return cell == ""
@@ -199,7 +194,6 @@ func blank(cell string) bool {
 
 func visible(cell string) bool { return !blank(cell) }
 
-// filled counts the cells in which something stands.
 func filled(cells []string) (n int) {
 	for _, cell := range cells {
 		if !blank(cell) {

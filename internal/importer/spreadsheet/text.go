@@ -10,15 +10,13 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
-// probeBytes of a text are looked at to find the separator and the header, and of these at most
-// probeRows rows: a header below more notes than that is none that people write.
+// Limits of the sample used to detect the delimiter and header.
 const (
 	probeBytes = 64 << 10
 	probeRows  = 50
 )
 
-// separators part cells. The one that stands least in other text is first: it wins where two fit
-// alike.
+// separators is ordered by rarity in ordinary text. The first wins a tie.
 const separators = "\t;|,"
 
 func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, error) {
@@ -70,7 +68,7 @@ func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, er
 	return t, nil
 }
 
-// startOfLine returns where a line begins, the first being 1.
+// startOfLine returns the offset of a 1-based line.
 func startOfLine(text string, line int) (at int) {
 	for ; line > 1; line-- {
 		n := strings.IndexAny(text[at:], "\r\n")
@@ -84,16 +82,14 @@ func startOfLine(text string, line int) (at int) {
 	return at
 }
 
-// layout is how a text is laid out.
 type layout struct {
 	comma byte
 	line  int      // of the header
 	above int      // rows above it
-	below []string // the row after a header that the caller knows
+	below []string // the row after a recognized header
 }
 
-// layoutOf looks at the first rows as each separator would part them. The right one gives a header,
-// and rows as wide as that.
+// layoutOf picks the delimiter that best yields a header and rows of matching width.
 func layoutOf(text string, cut bool, o *Options) layout {
 	first, _, _ := strings.Cut(text, "\n")
 	if comma, ok := separatorLine(first); ok {
@@ -109,8 +105,7 @@ func layoutOf(text string, cut bool, o *Options) layout {
 	return best
 }
 
-// separatorLine reads a line like sep=; with which some programs tell a spreadsheet what parts
-// the cells.
+// separatorLine parses an Excel "sep=;" directive.
 func separatorLine(line string) (comma byte, ok bool) {
 	line = strings.Trim(line, "\"\r")
 	const begin = "sep="
@@ -121,11 +116,10 @@ func separatorLine(line string) (comma byte, ok bool) {
 	return said[0], strings.IndexByte(separators, said[0]) >= 0 && strings.Trim(said, separators) == ""
 }
 
-// known is added for a header that the caller knows: no shape outweighs it.
+// known outweighs any shape score.
 const known = 1000
 
-// layoutWith reads the text with one separator. The score is the number of columns, less where rows
-// are not as wide as the header.
+// layoutWith scores a delimiter by column count, discounted for ragged rows.
 func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layout, float64) {
 	in := csvrows.New(strings.NewReader(text[startOfLine(text, line):]), csvrows.Options{Comma: comma, Line: line, CR: true, Careless: true})
 	var rows [][]string
@@ -142,7 +136,7 @@ func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layou
 		rows, lines = append(rows, slices.Clone(cells)), append(lines, in.Line())
 	}
 	if cut && len(rows) > 1 && len(rows) <= probeRows {
-		rows = rows[:len(rows)-1] // a part of a row
+		rows = rows[:len(rows)-1] // partial row
 	}
 	if len(rows) == 0 {
 		return layout{comma: comma, line: line}, 0
@@ -169,7 +163,7 @@ func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layou
 	return found, score
 }
 
-// headerOf returns which row is the header, and whether the caller knows it.
+// headerOf returns the header's index and whether IsHeader recognized it.
 func (o *Options) headerOf(rows [][]string) (at int, sure bool) {
 	if o.IsHeader != nil {
 		at = slices.IndexFunc(rows, func(row []string) bool { return len(row) > 0 && o.IsHeader(row) })
@@ -192,8 +186,7 @@ func (o *Options) headerOf(rows [][]string) (at int, sure bool) {
 	return 0, false
 }
 
-// belowNames reports a row that stands below the names of columns. In one of its cells there is a word that could be
-// one, too, such as Code under Method.
+// belowNames detects a data row that merely resembles a header, such as "Code" under "Method".
 func belowNames(rows [][]string, at int) bool {
 	row, below := rows[at], rows[at+1:]
 	again := len(below) == 0 || slices.ContainsFunc(below, func(other []string) bool {
@@ -204,14 +197,14 @@ func belowNames(rows [][]string, at int) bool {
 		}
 		return false
 	})
-	const titles = 2 // cells that a note above a table has
+	const titles = 2 // maximum cells in a title row
 	return again && slices.ContainsFunc(rows[:at], func(other []string) bool {
 		n := filled(other)
 		return n > titles && n >= filled(row) && names(other)
 	})
 }
 
-// inTwoRows reports names of columns that stand in two rows: a name for several columns has theirs below it.
+// inTwoRows detects group headings with column names in the next row.
 func inTwoRows(header, below []string) bool {
 	more, fewer := false, false
 	for i := range max(len(header), len(below)) {
@@ -225,7 +218,7 @@ func twoRows(line int) error {
 	return refuse("the header spans two rows, %d and the next: combine them into one row with one name per cell", line)
 }
 
-// names reports cells that can be names of columns: none is a number or a date, and none is there twice.
+// names reports whether the non-blank cells are distinct and contain letters.
 func names(cells []string) bool {
 	for i, cell := range cells {
 		if !blank(cell) && (!strings.ContainsFunc(cell, unicode.IsLetter) || slices.Contains(cells[:i], cell)) {

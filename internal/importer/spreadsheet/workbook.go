@@ -11,17 +11,15 @@ import (
 	"strings"
 )
 
-// A workbook is read here and not by a library. Those for Go hold a whole sheet in memory to tell a
-// number from text, or end without an error where a sheet is damaged. Tests hold this one against
-// what excelize writes.
+// XLSX is parsed here because Go libraries either load whole sheets to get cell types or stop
+// silently on corruption. Tests compare against files written by excelize.
 
-// zipBegin begins a ZIP archive, which a workbook is.
 const zipBegin = "PK\x03\x04"
 
 type workbook struct {
-	parts   map[string]*zip.File // by their names in small letters
+	parts   map[string]*zip.File // by lowercase name
 	sheets  []sheetPart
-	days    int // added to a date: 1,462 where days are counted from 1904
+	days    int // date offset: 1,462 in the 1904 date system
 	formats []cellFormat
 	texts   texts
 	read    int64 // unpacked bytes of all parts
@@ -32,7 +30,7 @@ type sheetPart struct {
 	hidden     bool
 }
 
-// otherArchives are ZIP archives without a workbook, by a part that they have.
+// otherArchives identifies non-XLSX archives by a characteristic part.
 var otherArchives = []struct{ part, is string }{
 	{"content.xml", "this is an OpenDocument file (.ods)" + saveAs},
 	{"index/document.iwa", "this is a Numbers file: export it from Numbers as Excel (.xlsx) or CSV"},
@@ -64,7 +62,6 @@ func openWorkbook(file io.ReaderAt, size int64, o *Options) (*Table, error) {
 	return w.open(o)
 }
 
-// damaged refuses a workbook that its program did not finish, or that was cut.
 func damaged(err error) error {
 	var known *FileError
 	if errors.As(err, &known) {
@@ -121,8 +118,7 @@ func (w *workbook) readParts() error {
 	})
 }
 
-// elements hands out the elements of a part, each with the name of the one around it. A part that
-// is missing has none.
+// elements visits a part's elements with their parent's name. A missing part is empty.
 func (w *workbook) elements(name string, yield func(parent string, e *node) error) error {
 	in, err := w.part(name, partBytesMax)
 	if in == nil || err != nil {
@@ -153,8 +149,7 @@ func (w *workbook) elements(name string, yield func(parent string, e *node) erro
 	}
 }
 
-// open takes the first sheet that has a table: one with a header that the caller knows, or else with
-// any row.
+// open selects the first visible sheet with a recognized header, or else with any rows.
 func (w *workbook) open(o *Options) (*Table, error) {
 	var first *Table
 	var others []string
@@ -166,7 +161,7 @@ func (w *workbook) open(o *Options) (*Table, error) {
 		}
 		t, sure, err := w.openSheet(part, o)
 		switch {
-		case known: // this one is not read, whatever it is
+		case known: // ignore errors in later sheets
 			if sure {
 				others = append(others, strconv.Quote(part.name))
 			}
@@ -189,7 +184,7 @@ func (w *workbook) open(o *Options) (*Table, error) {
 	return first, nil
 }
 
-// openSheet returns nil for a sheet without rows, and whether the caller knows the header.
+// openSheet returns nil for an empty sheet, and reports whether the header was recognized.
 func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, err error) {
 	probe, err := w.rows(part)
 	if err != nil {
@@ -242,13 +237,12 @@ func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, 
 	return t, sure, nil
 }
 
-// partReader reads the XML of a part.
 type partReader struct {
 	*xmlReader
 	name string
 }
 
-// part opens a part of at most so many bytes; nil for one that is missing.
+// part opens a part with a size limit, or returns nil if it is missing.
 func (w *workbook) part(name string, most uint64) (*partReader, error) {
 	file := w.parts[name]
 	if file == nil {
@@ -264,7 +258,7 @@ func (w *workbook) part(name string, most uint64) (*partReader, error) {
 	return &partReader{newXMLReader(&unpacked{io.LimitReader(packed, int64(most)), w}), path.Base(name)}, nil
 }
 
-// unpacked counts what is read of a part.
+// unpacked enforces unpackedBytesMax.
 type unpacked struct {
 	in   io.Reader
 	book *workbook

@@ -8,7 +8,6 @@ import (
 	"strings"
 )
 
-// texts are those that cells share, one after the other.
 type texts struct {
 	all  []byte
 	ends []uint32
@@ -58,7 +57,7 @@ func (x *texts) read(w *workbook, name string) error {
 	}
 }
 
-// finish reads what is left, so that the archive's check of the part is made.
+// finish drains the part so that its ZIP checksum is verified.
 func (p *partReader) finish() error {
 	if _, err := io.Copy(io.Discard, p.in); err != nil {
 		return damaged(err)
@@ -66,8 +65,7 @@ func (p *partReader) finish() error {
 	return nil
 }
 
-// text adds what stands in the elements t until one ends: a text has one, or one for each part
-// with a look of its own. How it is spoken, in rPh, is no part of it.
+// text appends the <t> runs up to the closing tag until, skipping phonetic <rPh> runs.
 func (p *partReader) text(to []byte, until string) ([]byte, error) {
 	begin, inside, spoken := len(to), false, false
 	for {
@@ -91,7 +89,7 @@ func (p *partReader) text(to []byte, until string) ([]byte, error) {
 	}
 }
 
-// unescape reads _x000D_, by which a workbook has characters that XML does not allow.
+// unescape decodes OOXML escapes such as _x000D_.
 func unescape(text string) string {
 	const begin, length = "_x", len("_x0000_")
 	if !strings.Contains(text, begin) {
@@ -115,7 +113,7 @@ func unescape(text string) string {
 	}
 }
 
-// columnOf reads the letters of a cell's name: 0 for A.
+// columnOf returns the zero-based column of a cell reference.
 func columnOf(name string) (int, error) {
 	n := 0
 	for i := 0; i < len(name) && name[i] >= 'A' && name[i] <= 'Z' && i < 4; i++ {

@@ -12,14 +12,14 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// xmlReader reads the XML that workbooks have: elements, attributes and text, without a DOCTYPE.
-// encoding/xml takes ten times as long for a sheet, and has no bound for a text.
+// xmlReader parses the XML subset used by XLSX, without DOCTYPE. encoding/xml is ten times slower
+// and does not bound text.
 type xmlReader struct {
-	in    *bufio.Reader // its buffer is the longest text that is read
-	tag   bool          // the < of one was read
-	alone bool          // the element that begins has no end of its own
+	in    *bufio.Reader // its buffer size limits text length
+	tag   bool          // "<" was consumed
+	alone bool
 	name  []byte
-	long  []byte // a tag with a > inside, or a part of a text
+	long  []byte // scratch for tokens containing ">"
 }
 
 type nodeKind uint8
@@ -30,10 +30,10 @@ const (
 	nodeEnd
 )
 
-// node is valid until the next one is read.
+// node is valid until the next read.
 type node struct {
 	kind  nodeKind
-	name  []byte // without the prefix of its namespace
+	name  []byte // without namespace prefix
 	attrs []byte
 	text  []byte
 }
@@ -69,7 +69,6 @@ func (x *xmlReader) next() (node, error) {
 	}
 }
 
-// until reads to a byte, and that one.
 func (x *xmlReader) until(end byte) ([]byte, error) {
 	text, err := x.in.ReadSlice(end)
 	if errors.Is(err, bufio.ErrBufferFull) {
@@ -85,7 +84,7 @@ func unfinished(err error) error {
 	return err
 }
 
-// readTag reads what stands after a <. It is not ok for what says nothing, such as a comment.
+// readTag parses the token after "<". ok is false for comments and declarations.
 func (x *xmlReader) readTag() (found node, ok bool, err error) {
 	tag, err := x.until('>')
 	if err != nil {
@@ -121,7 +120,7 @@ func (x *xmlReader) readTag() (found node, ok bool, err error) {
 	return found, true, nil
 }
 
-// closed reads on where the > was part of an attribute.
+// closed extends a tag whose ">" was inside an attribute.
 func (x *xmlReader) closed(tag []byte) ([]byte, error) {
 	for from, quote := 0, byte(0); ; {
 		for _, c := range tag[from:] {
@@ -149,7 +148,7 @@ func (x *xmlReader) closed(tag []byte) ([]byte, error) {
 	}
 }
 
-// readSpecial reads a comment, or text that is not escaped.
+// readSpecial reads a comment or CDATA section.
 func (x *xmlReader) readSpecial(tag []byte) (found node, ok bool, err error) {
 	const comment, text = "!--", "![CDATA["
 	begin, end := comment, "-->"
@@ -173,7 +172,7 @@ func (x *xmlReader) readSpecial(tag []byte) (found node, ok bool, err error) {
 
 func local(name []byte) []byte { return name[bytes.IndexByte(name, ':')+1:] }
 
-// attr returns an attribute of an element, whatever its namespace; "" for none.
+// attr returns an attribute by local name, or "".
 func (n *node) attr(name string) string {
 	for rest := n.attrs; ; {
 		at := bytes.IndexByte(rest, '=')
@@ -190,14 +189,14 @@ func (n *node) attr(name string) string {
 			return ""
 		}
 		if string(own) == name {
-			value, _ := unescaped(rest[1 : end+1]) // what is no escape stands for itself
+			value, _ := unescaped(rest[1 : end+1]) // invalid entities are tolerated
 			return string(value)
 		}
 		rest = rest[end+2:]
 	}
 }
 
-// unescaped reads &amp; and its like, and ends lines with LF, in place.
+// unescaped decodes entities and normalizes newlines. It may modify text.
 func unescaped(text []byte) ([]byte, error) {
 	if !utf8.Valid(text) {
 		return text, errors.New("it is not in UTF-8")

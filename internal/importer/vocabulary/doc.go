@@ -1,15 +1,8 @@
-// Package vocabulary has the words by which the columns of lists are known and their cells are read, in all languages. They stand in words.txt, which a
-// translator can read and change without knowing Go; words_gen.go is made of it.
+// Package vocabulary holds the multilingual word lists used to recognize columns and values.
+// Translators edit words.txt, from which words_gen.go is generated.
 //
-//   - V1 A name that a release knew keeps its meaning.
-//   - V2 The names of the first release never change: jobs that it began go on by them.
-//
-// It does not know what follows from a word.
-//
-// # Files
-//
-//	match.go  how a name is compared with a list
-//	first.go  the names of the first release
+//   - V1 A released name keeps its meaning.
+//   - V2 The first release's names are frozen, because its jobs resume with them.
 package vocabulary
 
 //go:generate go run ../../dev/wordsgen

@@ -1,8 +1,8 @@
 package vocabulary
 
-// Nothing here ever changes (V2).
+// This file is frozen (V2).
 
-// First is Codes for jobs that keep no reading of their file, and for programs that read one as these did.
+// First replaces Codes for legacy jobs without stored parse settings, and for compatible readers.
 var First = []Column{
 	{"code", " vouchercode couponcode promocode discountcode giftcardcode cardcode gutscheincode "},
 	{"voucher_type", ""},
@@ -58,8 +58,8 @@ var First = []Column{
 		"newsletter sent subscribed "},
 }
 
-// FirstColumns are the columns that the first release did not keep as metadata. An import that it began goes on only where no
-// other column has a meaning now (jobs.cutVersion).
+// FirstColumns lists the first release's non-metadata columns. Its imports resume only if no other
+// column has gained a meaning (jobs.cutVersion).
 const FirstColumns = " code vouchercode vouchertype type value discounttype discountamountlimit amountlimit discountunittype discountuniteffect " +
 	"discounteffect giftamount loyaltypoints currency category additionalinfo holderid customerid customersourceid startdate " +
 	"expirationdate active redemptionquantity redemptionpercustomer metadata id campaign campaignid giftbalance redemptioncount " +

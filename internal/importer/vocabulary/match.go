@@ -6,11 +6,11 @@ import (
 	"unicode/utf8"
 )
 
-// Column is one of a list: its name in the docs, and what else it is called. A list of names has each as spelling.Fold writes it,
-// with a blank on both sides.
+// Column is a documented column name and its aliases, each normalized by spelling.Fold and
+// surrounded by spaces.
 type Column struct{ Name, Names string }
 
-// NamesOf returns what else a column of a table is called.
+// NamesOf returns a column's aliases.
 func NamesOf(table []Column, name string) string {
 	for _, c := range table {
 		if c.Name == name {
@@ -20,7 +20,7 @@ func NamesOf(table []Column, name string) string {
 	return ""
 }
 
-// Has reports a word of a list that is parted by blanks.
+// Has reports whether a space-separated list contains word.
 func Has(list, word string) bool {
 	if word == "" || strings.IndexByte(word, ' ') >= 0 {
 		return false
@@ -38,7 +38,7 @@ func Has(list, word string) bool {
 	}
 }
 
-// Begins reports a word that begins with one of a list.
+// Begins reports whether word starts with an entry of list.
 func Begins(list, word string) bool {
 	for begin := range strings.FieldsSeq(list) {
 		if strings.HasPrefix(word, begin) {
@@ -48,7 +48,7 @@ func Begins(list, word string) bool {
 	return false
 }
 
-// Each returns the words of a list, each between two texts.
+// Each returns each word of list with a prefix and suffix.
 func Each(list, before, behind string) (all []string) {
 	for word := range strings.FieldsSeq(list) {
 		all = append(all, before+word+behind)
@@ -56,7 +56,7 @@ func Each(list, before, behind string) (all []string) {
 	return all
 }
 
-// Words cuts a name where it is not a letter and where a capital follows a small one.
+// Words splits name at non-letters and camel case boundaries.
 func Words(name string) []string {
 	var b strings.Builder
 	small := false
@@ -72,7 +72,7 @@ func Words(name string) []string {
 	return strings.Fields(b.String())
 }
 
-// IsName is Has for names of columns, which people also write without the accents of their language.
+// IsName is like Has but ignores accents.
 func IsName(list, folded string) bool {
 	plain := withoutAccents.Replace(folded)
 	if Has(list, folded) || plain != folded && Has(list, plain) {
@@ -81,7 +81,7 @@ func IsName(list, folded string) bool {
 	if plain == "" {
 		return false
 	}
-	for name := range strings.SplitSeq(list, " ") { // to write the whole list anew would take most of the time of a header
+	for name := range strings.SplitSeq(list, " ") { // normalizing the whole list would dominate header parsing
 		mayBe := name != "" && (name[0] == plain[0] || name[0] >= utf8.RuneSelf) && len(name) >= len(plain) && utf8.RuneCountInString(name) < len(name)
 		if mayBe && (withoutAccents.Replace(name) == plain || umlauts.Replace(name) == folded) {
 			return true
@@ -97,5 +97,5 @@ var (
 	umlauts = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "æ", "ae", "ø", "oe", "å", "aa")
 )
 
-// WithoutAccents writes small letters as people do whose keyboard lacks them.
+// WithoutAccents strips accents from lowercase letters.
 func WithoutAccents(text string) string { return withoutAccents.Replace(text) }

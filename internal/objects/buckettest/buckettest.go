@@ -18,13 +18,13 @@ import (
 	"time"
 )
 
-// Server is a store with any number of buckets, which are there as soon as they are named.
+// Server is a fake S3 server in which every bucket exists.
 type Server struct {
 	URL string
 
 	mu      sync.Mutex // guards what follows
 	objects map[string]object
-	parts   map[string]map[int][]byte // of uploads under way
+	parts   map[string]map[int][]byte // pending multipart uploads
 	uploads int
 	fails   bool
 	damages bool
@@ -35,7 +35,7 @@ type object struct {
 	at   time.Time
 }
 
-// New starts a store that ends with the test, and sets keys for it.
+// New runs a server until the test ends, and sets credentials in the environment.
 func New(t testing.TB) *Server {
 	s := &Server{objects: map[string]object{}, parts: map[string]map[int][]byte{}}
 	h := httptest.NewServer(http.HandlerFunc(s.serve))
@@ -50,21 +50,21 @@ func New(t testing.TB) *Server {
 	return s
 }
 
-// Fail lets every request fail from now on, or none.
+// Fail sets whether all requests fail.
 func (s *Server) Fail(fails bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.fails = fails
 }
 
-// Damage lets every upload from now on arrive with a changed byte, or none.
+// Damage sets whether uploads are corrupted in transit.
 func (s *Server) Damage(damages bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.damages = damages
 }
 
-// Names lists the objects, each with its bucket in front.
+// Names lists objects as bucket/key.
 func (s *Server) Names() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -87,7 +87,8 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusForbidden, "AccessDenied")
 	case !strings.HasPrefix(r.Header.Get("Authorization"), "AWS4-HMAC-SHA256 "):
 		refuse(w, http.StatusForbidden, "AccessDenied")
-	case r.Method == http.MethodPut && r.Header.Get("Content-Md5") == "": // as a bucket with Object Lock
+	// required, as with Object Lock
+	case r.Method == http.MethodPut && r.Header.Get("Content-Md5") == "":
 		refuse(w, http.StatusBadRequest, "InvalidRequest")
 	case r.Method == http.MethodPut && r.Header.Get("Content-Md5") != sumOf(body):
 		refuse(w, http.StatusBadRequest, "BadDigest")
@@ -148,7 +149,7 @@ func (s *Server) upload(w http.ResponseWriter, method, name, id, part string, bo
 	}
 }
 
-// listMost is few, so that every list takes several answers.
+// listMost is small to exercise pagination.
 const listMost = 3
 
 func (s *Server) list(w http.ResponseWriter, bucket, prefix, after string) {
@@ -186,7 +187,7 @@ func (s *Server) list(w http.ResponseWriter, bucket, prefix, after string) {
 	answer(w, string(text))
 }
 
-// content reads a body, which a client may send in signed chunks: size in hex and signature, data.
+// content reads a body, decoding signed chunks if necessary.
 func content(r *http.Request) ([]byte, error) {
 	b, err := io.ReadAll(r.Body)
 	if err != nil || !strings.HasPrefix(r.Header.Get("X-Amz-Content-Sha256"), "STREAMING-") {
@@ -220,7 +221,7 @@ func etag(b []byte) string {
 
 func answer(w http.ResponseWriter, text string) {
 	w.Header().Set("Content-Type", "application/xml")
-	_, _ = io.WriteString(w, text) // a client that has gone is no fault of the store
+	_, _ = io.WriteString(w, text) // the client may have disconnected
 }
 
 func refuse(w http.ResponseWriter, status int, code string) {

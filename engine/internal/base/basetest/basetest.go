@@ -22,16 +22,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Epoch is where the clock stands at first.
+// Epoch is the initial time of the fake clock.
 const Epoch = int64(1_800_000_000_000)
 
-// World is an open base with a clock that only its test moves.
+// World is an open data directory with a fake clock.
 type World struct {
 	testing.TB
 	*base.Base
 	Clock *clock.Fake
-	Call  core.Call     // may do everything in the project default
-	Keys  *atomic.Int64 // counts the keys of Redeem, which no two requests share
+	Call  core.Call     // administrator of the default project
+	Keys  *atomic.Int64 // counter for unique idempotency keys
 
 	fs     vfs.FS
 	shards int
@@ -49,12 +49,12 @@ func New(t testing.TB, shards int, change ...func(*base.Config)) *World {
 	return w
 }
 
-// Older makes the node one of a release that supports no newer version of the logs.
+// Older simulates a release that supports log versions only up to version.
 func Older(version uint32) func(*base.Config) {
 	return func(c *base.Config) { c.Supports = version }
 }
 
-// Open opens the directory again after Close. The test makes its part anew.
+// Open reopens the directory after Close. The test must recreate its feature.
 func (w *World) Open() {
 	w.Helper()
 	const room = 256 << 20
@@ -77,7 +77,7 @@ func (w *World) Open() {
 	w.Call = w.Offers.Default()
 }
 
-// Close ends the work of the part, and closes the directory.
+// Close stops background work and closes the directory.
 func (w *World) Close() {
 	w.Helper()
 	if !w.open {
@@ -90,14 +90,14 @@ func (w *World) Close() {
 	}
 }
 
-// Lead begins the work that a part does on the node that leads.
+// Lead starts a feature's leader tasks.
 func (w *World) Lead(work []func(context.Context)) {
 	for _, f := range work {
 		w.Core.LeaderWork(f)
 	}
 }
 
-// Advance moves the clock, and has the shards notice.
+// Advance advances the clock and the shards' replicated time.
 func (w *World) Advance(d time.Duration) {
 	w.Helper()
 	w.Clock.Set(w.Clock.Now().Add(d))
@@ -106,7 +106,7 @@ func (w *World) Advance(d time.Duration) {
 	}
 }
 
-// OK ends the test on an error.
+// OK fails the test if err is not nil.
 func (w *World) OK(err error) {
 	w.Helper()
 	if err != nil {
@@ -114,7 +114,7 @@ func (w *World) OK(err error) {
 	}
 }
 
-// Wants ends the test unless err is the refusal with the key.
+// Wants fails the test unless err has the error key.
 func (w *World) Wants(err error, key string) {
 	w.Helper()
 	if KeyOf(err) != key {
@@ -122,7 +122,7 @@ func (w *World) Wants(err error, key string) {
 	}
 }
 
-// KeyOf is the key of a refusal, and the text of another error.
+// KeyOf returns the key of an API error, or the text of any other error.
 func KeyOf(err error) string {
 	var e *wire.Error
 	if errors.As(err, &e) {
@@ -134,7 +134,7 @@ func KeyOf(err error) string {
 	return ""
 }
 
-// Campaign makes one, as POST /v1/campaigns does.
+// Campaign creates a campaign, like POST /v1/campaigns.
 func (w *World) Campaign(body string) *wire.Campaign {
 	w.Helper()
 	out, err := w.Offers.CreateCampaign(w.Context(), w.Call, Decode[wire.CampaignCreate](w, body))
@@ -142,15 +142,15 @@ func (w *World) Campaign(body string) *wire.Campaign {
 	return out
 }
 
-// TenPercent makes a campaign of discounts. more are fields of it, and voucher fields of its codes, each with a comma
-// before them.
+// TenPercent creates a 10% discount campaign. more and voucher are extra JSON fields, each with a
+// leading comma.
 func (w *World) TenPercent(name, more, voucher string) *wire.Campaign {
 	w.Helper()
 	return w.Campaign(fmt.Sprintf(`{"name":%q%s,"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}%s}}`,
 		name, more, voucher))
 }
 
-// Add gives a campaign a code.
+// Add adds a code to a campaign.
 func (w *World) Add(campaign, code, body string) *wire.Voucher {
 	w.Helper()
 	out, err := w.Offers.AddVoucher(w.Context(), w.Call, campaign, code, Decode[wire.VoucherCreate](w, body))
@@ -158,7 +158,7 @@ func (w *World) Add(campaign, code, body string) *wire.Voucher {
 	return out
 }
 
-// Create makes a code without a campaign.
+// Create creates a standalone code.
 func (w *World) Create(code, body string) *wire.Voucher {
 	w.Helper()
 	out, err := w.Offers.CreateVoucher(w.Context(), w.Call, code, Decode[wire.VoucherCreate](w, body))
@@ -174,7 +174,7 @@ func (w *World) Voucher(code string) *wire.Voucher {
 	return out
 }
 
-// Customer makes one, or changes it.
+// Customer creates or updates a customer.
 func (w *World) Customer(body string) *wire.CustomerAnswer {
 	w.Helper()
 	out, err := w.Offers.PutCustomer(w.Context(), w.Call, Decode[wire.Customer](w, body))
@@ -182,7 +182,7 @@ func (w *World) Customer(body string) *wire.CustomerAnswer {
 	return out
 }
 
-// Project makes another one, and returns a call with a role in it.
+// Project creates a project and returns a call with the role in it.
 func (w *World) Project(name, role string) core.Call {
 	w.Helper()
 	made, err := w.Core.Change(w.Context(), catalog.Header{NotAfter: w.Core.NotAfter()}, &catalog.CreateProject{
@@ -191,7 +191,7 @@ func (w *World) Project(name, role string) core.Call {
 	return core.Call{Caller: core.Caller{Project: made.Ordinal, Role: role}}
 }
 
-// Redeem redeems a code under a key of its own. more are fields of the request, with a comma before them.
+// Redeem redeems a code under a unique key. more holds extra JSON fields with a leading comma.
 func (w *World) Redeem(code, more string) *wire.Redemption {
 	w.Helper()
 	out, err := w.Try(w.ownKey(), code, more)
@@ -201,7 +201,7 @@ func (w *World) Redeem(code, more string) *wire.Redemption {
 
 func (w *World) ownKey() string { return "own-" + strconv.FormatInt(w.Keys.Add(1), 10) }
 
-// Try is Redeem under a key, and may be refused.
+// Try is like Redeem but takes a key and returns errors.
 func (w *World) Try(key, code, more string) (*wire.Redemption, error) {
 	w.Helper()
 	return w.TryAs(w.Keyed(key), code, more)
@@ -217,7 +217,7 @@ func (w *World) TryAs(c core.Call, code, more string) (*wire.Redemption, error) 
 	return &out.Redemptions[0], nil
 }
 
-// Validate asks what a redemption would say.
+// Validate validates a code without redeeming it.
 func (w *World) Validate(code, more string) *wire.ValidationResponse {
 	w.Helper()
 	out := new(wire.ValidationResponse)
@@ -242,7 +242,7 @@ func Decode[T any](t testing.TB, body string) *T {
 	return v
 }
 
-// Request is one for a code. more are fields of it, with a comma before them.
+// Request builds a redemption request. more holds extra JSON fields with a leading comma.
 func Request(t testing.TB, code, more string) *wire.RedeemRequest {
 	t.Helper()
 	r := new(wire.RedeemRequest)
@@ -255,5 +255,5 @@ func Request(t testing.TB, code, more string) *wire.RedeemRequest {
 // InZone gives the first project a time zone.
 func InZone(name string) func(*base.Config) { return func(c *base.Config) { c.TimeZone = name } }
 
-// CaseSensitive has the first project tell codes apart by their capitals.
+// CaseSensitive makes the first project's codes case-sensitive.
 func CaseSensitive(c *base.Config) { c.CaseSensitive = true }

@@ -2,7 +2,7 @@ package basetest
 
 import "github.com/scrip-engine/scrip/wire"
 
-// Product makes one, or changes it.
+// Product creates or updates a product.
 func (w *World) Product(body string) *wire.Product {
 	w.Helper()
 	out, err := w.Offers.PutProduct(w.Context(), w.Call, "", Decode[wire.ProductPut](w, body))
@@ -10,7 +10,7 @@ func (w *World) Product(body string) *wire.Product {
 	return out
 }
 
-// SKU makes one of a product, or changes it.
+// SKU creates or updates a SKU.
 func (w *World) SKU(product, body string) *wire.SKU {
 	w.Helper()
 	out, err := w.Offers.PutSKU(w.Context(), w.Call, product, "", Decode[wire.SKUPut](w, body))
@@ -18,13 +18,13 @@ func (w *World) SKU(product, body string) *wire.SKU {
 	return out
 }
 
-// Collection makes a collection of products.
+// Collection creates a product collection.
 func (w *World) Collection(body string) (*wire.ProductCollection, error) {
 	w.Helper()
 	return w.Offers.CreateProductCollection(w.Context(), w.Call, Decode[wire.ProductCollectionCreate](w, body))
 }
 
-// Segment makes a segment of customers.
+// Segment creates a customer segment.
 func (w *World) Segment(body string) (*wire.Segment, error) {
 	w.Helper()
 	return w.Offers.CreateSegment(w.Context(), w.Call, Decode[wire.SegmentCreate](w, body))

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
-// Cluster is several worlds that hold the same, over a network that can have faults.
+// Cluster is a set of replicas on a fault-injecting network.
 type Cluster struct {
 	testing.TB
 	Net   *faultnet.Net
@@ -45,7 +45,7 @@ func NewCluster(t testing.TB, nodes int, change ...func(*base.Config)) *Cluster 
 	return c
 }
 
-// Lead has a node lead every group, and returns it.
+// Lead makes node i the leader of every group and returns it.
 func (c *Cluster) Lead(i int) *World {
 	c.Helper()
 	w := c.Nodes[i]
@@ -64,7 +64,7 @@ func (c *Cluster) Lead(i int) *World {
 	return w
 }
 
-// Advance moves the clocks of all nodes: one that differs from the others stamps nothing.
+// Advance advances all clocks together, since a node with a skewed clock cannot stamp entries.
 func (c *Cluster) Advance(d time.Duration) {
 	for _, w := range c.Nodes {
 		w.Clock.Set(w.Clock.Now().Add(d))

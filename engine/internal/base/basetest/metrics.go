@@ -7,7 +7,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Gathered are the values of a metric by its labels. Of a histogram it is the count.
+// Gathered returns a metric's values by label. For a histogram it returns the count.
 func Gathered(t testing.TB, reg prometheus.Gatherer, name string) map[string]float64 {
 	t.Helper()
 	families, err := reg.Gather()

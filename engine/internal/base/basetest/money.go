@@ -34,7 +34,7 @@ func (w *World) Ledger(code string, want int64) {
 	}
 }
 
-// PutOrder writes an order down, as a shop does.
+// PutOrder creates or updates an order.
 func (w *World) PutOrder(body string) *wire.OrderCalculated {
 	w.Helper()
 	req := new(wire.OrderPut)
@@ -44,7 +44,7 @@ func (w *World) PutOrder(body string) *wire.OrderCalculated {
 	return out
 }
 
-// Refused redeems a code under a key of its own, and wants a refusal, by a validation of the same request, too.
+// Refused asserts that validation and redemption are both declined with key.
 func (w *World) Refused(code, more, key string) *wire.Error {
 	w.Helper()
 	v := w.Validate(code, more)
